@@ -446,10 +446,9 @@
           <version>3.11.0</version>
           <configuration>
             <java>
-              <googleJavaFormat>
-                <version>2.0.0</version>
-                <style>AOSP</style>
-              </googleJavaFormat>
+              <palantirJavaFormat>
+                <version>2.103.0</version>
+              </palantirJavaFormat>
               <removeUnusedImports/>
             </java>
           </configuration>

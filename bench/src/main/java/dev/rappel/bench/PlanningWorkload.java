@@ -38,12 +38,10 @@ final class PlanningWorkload {
             inventory.append("web%04d ansible_host=192.0.2.%d port=%d%n".formatted(i, i % 250, i));
         }
         this.hosts = new SourceText("hosts.ini", inventory.toString());
-        StringBuilder playbook =
-                new StringBuilder("- hosts: web\n  vars: {version: 3.10}\n  tasks:\n");
+        StringBuilder playbook = new StringBuilder("- hosts: web\n  vars: {version: 3.10}\n  tasks:\n");
         for (int i = 0; i < tasks; i++) {
-            playbook.append(
-                    "    - set_fact: {at_%d: \"{{inventory_hostname}}:{{port}}\"}\n      when: port > %d%n"
-                            .formatted(i, i));
+            playbook.append("    - set_fact: {at_%d: \"{{inventory_hostname}}:{{port}}\"}\n      when: port > %d%n"
+                    .formatted(i, i));
         }
         this.tasks = new SourceText("web.yml", playbook.toString());
     }
@@ -54,41 +52,32 @@ final class PlanningWorkload {
 
     Playbook playbook(Inventory inventory) {
         DiagnosticCollector problems = new DiagnosticCollector();
-        Playbook read =
-                new PlaybookReader(PlaybookContext.of(modules).with(inventory), problems)
-                        .read(tasks, Path.of("web.yml"));
+        Playbook read = new PlaybookReader(PlaybookContext.of(modules).with(inventory), problems)
+                .read(tasks, Path.of("web.yml"));
         if (problems.hasErrors()) {
             throw new IllegalStateException(problems.sorted().toString());
         }
         return read;
     }
 
-    List<PlayPlan> plan(Inventory inventory, Playbook playbook)
-            throws Failure, InterruptedException {
+    List<PlayPlan> plan(Inventory inventory, Playbook playbook) throws Failure, InterruptedException {
         Map<String, ConnectionSettings> connections = new LinkedHashMap<>();
         for (Host host : inventory.hosts()) {
-            connections.put(
-                    host.name(),
-                    ConnectionSettings.of(host, inventory.vars(host), new DiagnosticCollector()));
+            connections.put(host.name(), ConnectionSettings.of(host, inventory.vars(host), new DiagnosticCollector()));
         }
-        return new Session(
-                        inventory,
-                        new CallResolver(modules, connections, false, new KnownSecrets()),
-                        NOWHERE,
-                        FORKS)
+        return new Session(inventory, new CallResolver(modules, connections, false, new KnownSecrets()), NOWHERE, FORKS)
                 .plan(List.of(playbook), HostSorter.AS_WRITTEN)
                 .plays();
     }
 
     /** No task here needs its host. */
-    private static final Hosts NOWHERE =
-            new Hosts() {
-                @Override
-                public HostAccess to(String host, RunAs rights) {
-                    throw new IllegalStateException("there is no host");
-                }
+    private static final Hosts NOWHERE = new Hosts() {
+        @Override
+        public HostAccess to(String host, RunAs rights) {
+            throw new IllegalStateException("there is no host");
+        }
 
-                @Override
-                public void lock(String host, String holder) {}
-            };
+        @Override
+        public void lock(String host, String holder) {}
+    };
 }

@@ -22,19 +22,18 @@ final class AnsibleOptionHints {
                 switch (option) {
                     case "--check", "-C" -> "`rappel plan` shows what a run would do";
                     case "--diff", "-D" -> "omit it: file diffs are always shown";
-                    case "--syntax-check" ->
-                            "`rappel check` validates the files without connecting";
+                    case "--syntax-check" -> "`rappel check` validates the files without connecting";
                     case "--list-tasks", "--list-tags" ->
-                            "`rappel plan` shows the tasks that would make changes; add `-v` to see all tasks";
+                        "`rappel plan` shows the tasks that would make changes; add `-v` to see all tasks";
                     case "--list-hosts" -> "`rappel inventory --list-hosts` shows the hosts";
                     case "--start-at-task", "--step" ->
-                            "run the whole playbook: hosts that are up to date are left unchanged";
+                        "run the whole playbook: hosts that are up to date are left unchanged";
                     case "--vault-password-file", "--vault-id", "--ask-vault-pass" ->
-                            "keep the values in a private file, tag them `!secret`, and pass the file with `-e @FILE`";
+                        "keep the values in a private file, tag them `!secret`, and pass the file with `-e @FILE`";
                     default ->
-                            argument.endsWith(".yml") || argument.endsWith(".yaml")
-                                    ? "specify a command: `rappel plan " + argument + "`"
-                                    : null;
+                        argument.endsWith(".yml") || argument.endsWith(".yaml")
+                                ? "specify a command: `rappel plan " + argument + "`"
+                                : null;
                 });
     }
 }

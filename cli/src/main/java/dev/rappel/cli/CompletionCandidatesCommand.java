@@ -37,16 +37,14 @@ import picocli.CommandLine.Spec;
  * Prints shell completion candidates for the word at the cursor, one per line. A line containing
  * only a colon tells the shell to add file names.
  */
-@Command(
-        name = CompletionCandidatesCommand.NAME,
-        hidden = true,
-        description = "Completes a command line.")
+@Command(name = CompletionCandidatesCommand.NAME, hidden = true, description = "Completes a command line.")
 final class CompletionCandidatesCommand implements Callable<Integer> {
     static final String NAME = "__complete";
 
     private static final String FILES = ":";
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "WORD",
@@ -101,22 +99,18 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
             return options(at, prefix);
         }
         int index = position;
-        Optional<PositionalParamSpec> argument =
-                at.positionalParameters().stream()
-                        .filter(p -> p.index().contains(index))
-                        .findFirst();
+        Optional<PositionalParamSpec> argument = at.positionalParameters().stream()
+                .filter(p -> p.index().contains(index))
+                .findFirst();
         return argument.isPresent() ? values(at, argument.get(), prefix) : commands(command);
     }
 
     /** Returns option names, or the option's values if the word has the form {@code --option=}. */
     private Stream<String> options(CommandSpec command, String prefix) throws Failure {
         int equalsIndex = prefix.indexOf('=');
-        OptionSpec named =
-                equalsIndex < 0 ? null : command.findOption(prefix.substring(0, equalsIndex));
+        OptionSpec named = equalsIndex < 0 ? null : command.findOption(prefix.substring(0, equalsIndex));
         if (named == null) {
-            return command.options().stream()
-                    .filter(o -> !o.hidden())
-                    .flatMap(o -> Arrays.stream(o.names()));
+            return command.options().stream().filter(o -> !o.hidden()).flatMap(o -> Arrays.stream(o.names()));
         }
         String before = prefix.substring(0, equalsIndex + 1);
         return values(command, named, prefix.substring(equalsIndex + 1))
@@ -132,32 +126,30 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     /**
      * @param prefix the part of the value typed so far
      */
-    private Stream<String> values(CommandSpec command, ArgSpec argument, String prefix)
-            throws Failure {
+    private Stream<String> values(CommandSpec command, ArgSpec argument, String prefix) throws Failure {
         String label = argument.paramLabel();
         return switch (command.name() + " " + label) {
             case "check FILE", "plan PLAYBOOK", "run PLAN|PLAYBOOK" ->
-                    Stream.concat(names(ShippedFiles.installed().playbooks()), Stream.of(FILES));
+                Stream.concat(names(ShippedFiles.installed().playbooks()), Stream.of(FILES));
             case "playbooks NAME" ->
-                    Stream.concat(
-                            names(ShippedFiles.installed().playbooks()),
-                            names(ShippedFiles.installed().examples()));
+                Stream.concat(
+                        names(ShippedFiles.installed().playbooks()),
+                        names(ShippedFiles.installed().examples()));
             case "modules NAME" -> Modules.installed().names().stream();
             case "inventory NAME" -> names(inventory().hosts(), Host::name);
             case "inventory GROUP" -> names(inventory().groups(), HostGroup::name);
             case "help COMMAND" -> commands(Main.commandLine());
             default ->
-                    switch (label) {
-                        case "PATTERN" -> pattern(prefix);
-                        case "RUN" ->
-                                names(RunHistory.ofThisUser().recent(), entry -> entry.run().name());
-                        case "HOST" -> names(lab().hosts(), Host::name);
-                        case "FAULT" -> names(LabFault.NAMES, fault -> fault.split(" ", 2)[0]);
-                        default ->
-                                label.matches(".*(FILE|DIR|INVENTORY).*")
-                                        ? Stream.of(FILES)
-                                        : Stream.empty();
-                    };
+                switch (label) {
+                    case "PATTERN" -> pattern(prefix);
+                    case "RUN" ->
+                        names(
+                                RunHistory.ofThisUser().recent(),
+                                entry -> entry.run().name());
+                    case "HOST" -> names(lab().hosts(), Host::name);
+                    case "FAULT" -> names(LabFault.NAMES, fault -> fault.split(" ", 2)[0]);
+                    default -> label.matches(".*(FILE|DIR|INVENTORY).*") ? Stream.of(FILES) : Stream.empty();
+                };
         };
     }
 
@@ -173,9 +165,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     private Stream<String> pattern(String prefix) {
         Inventory inventory = inventory();
         String before = prefix.replaceFirst("[^,:!&]*$", "");
-        return Stream.concat(
-                        names(inventory.groups(), HostGroup::name),
-                        names(inventory.hosts(), Host::name))
+        return Stream.concat(names(inventory.groups(), HostGroup::name), names(inventory.hosts(), Host::name))
                 .map(name -> before + name);
     }
 
@@ -189,8 +179,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
         Path labs = CacheDirectory.ofThisUser().labs();
         List<String> named = optionValues("--name");
         Path lab = labs.resolve(named.isEmpty() ? LabSpec.DEFAULT_NAME : named.getLast());
-        return InventoryReader.read(
-                List.of(lab.resolve("inventory.yml").toString()), new DiagnosticCollector());
+        return InventoryReader.read(List.of(lab.resolve("inventory.yml").toString()), new DiagnosticCollector());
     }
 
     /** Returns the values passed to an option before the cursor. */

@@ -43,8 +43,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "rappel",
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class,
-        description =
-                "Changes clusters of hosts over SSH, one host at a time, and never loses a quorum.",
+        description = "Changes clusters of hosts over SSH, one host at a time, and never loses a quorum.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -54,29 +53,29 @@ import picocli.CommandLine.UnmatchedArgumentException;
         })
 public final class Main implements Callable<Integer>, SignalHandling.Source {
     /** The subcommands, in the order of the help output. */
-    private static final List<Class<?>> COMMANDS =
-            List.of(
-                    CheckCommand.class,
-                    ExplainCommand.class,
-                    FactsCommand.class,
-                    CommandLine.HelpCommand.class,
-                    CompletionCandidatesCommand.class,
-                    InventoryCommand.class,
-                    LabCommand.class,
-                    ModulesCommand.class,
-                    PlanCommand.class,
-                    PlaybooksCommand.class,
-                    ReportCommand.class,
-                    ResumeCommand.class,
-                    RunCommand.class,
-                    SchemaCommand.class,
-                    RunStatusCommand.class);
+    private static final List<Class<?>> COMMANDS = List.of(
+            CheckCommand.class,
+            ExplainCommand.class,
+            FactsCommand.class,
+            CommandLine.HelpCommand.class,
+            CompletionCandidatesCommand.class,
+            InventoryCommand.class,
+            LabCommand.class,
+            ModulesCommand.class,
+            PlanCommand.class,
+            PlaybooksCommand.class,
+            ReportCommand.class,
+            ResumeCommand.class,
+            RunCommand.class,
+            SchemaCommand.class,
+            RunStatusCommand.class);
 
     private static final String[] VERSION = {"--version"};
 
     private static final Set<String> CONNECTING = Set.of("facts", "plan", "resume", "run");
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     private final SignalHandling signals;
 
@@ -121,11 +120,8 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
      */
     private static int finalExitCode(int code, StandardOutput out) {
         Optional<String> writeError = out.errorMessage();
-        writeError.ifPresent(
-                why -> System.err.println("rappel: cannot write to standard output: " + why));
-        return writeError.isPresent() && code == ExitCode.DONE.number()
-                ? ExitCode.INTERNAL_ERROR.number()
-                : code;
+        writeError.ifPresent(why -> System.err.println("rappel: cannot write to standard output: " + why));
+        return writeError.isPresent() && code == ExitCode.DONE.number() ? ExitCode.INTERNAL_ERROR.number() : code;
     }
 
     @Override
@@ -145,16 +141,15 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
      */
     private static CommandLine commandLine(SignalHandling signals, String... args) {
         CommandLine commandLine = new CommandLine(new Main(signals));
-        List<Class<?>> named =
-                COMMANDS.stream().filter(c -> args.length > 0 && name(c).equals(args[0])).toList();
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(c -> args.length > 0 && name(c).equals(args[0]))
+                .toList();
         boolean all =
-                !Arrays.equals(args, VERSION)
-                        && (named.isEmpty() || named.contains(CommandLine.HelpCommand.class));
+                !Arrays.equals(args, VERSION) && (named.isEmpty() || named.contains(CommandLine.HelpCommand.class));
         (all ? COMMANDS : named).forEach(commandLine::addSubcommand);
         commandLine
                 .setParameterExceptionHandler((e, arguments) -> reportUsageError(e))
-                .setExecutionExceptionHandler(
-                        (e, command, parsed) -> reportFailure(e, command.getErr()))
+                .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()))
                 // `-e @FILE` and `-l @FILE` are handled by the options themselves.
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, new PathConverter())
@@ -178,10 +173,9 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         PrintWriter err = command.getErr();
         String what = Optional.ofNullable(e.getMessage()).orElse("invalid arguments");
         err.println("rappel: " + what.replaceFirst("^Error: ", ""));
-        Optional<String> hint =
-                e instanceof UnmatchedArgumentException unmatched
-                        ? AnsibleOptionHints.hintFor(unmatched.getUnmatched())
-                        : Optional.empty();
+        Optional<String> hint = e instanceof UnmatchedArgumentException unmatched
+                ? AnsibleOptionHints.hintFor(unmatched.getUnmatched())
+                : Optional.empty();
         if (hint.isEmpty()) {
             UnmatchedArgumentException.printSuggestions(e, err);
         }

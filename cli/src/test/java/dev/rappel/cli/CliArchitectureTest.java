@@ -11,22 +11,19 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "dev.rappel.cli", importOptions = ImportOption.DoNotIncludeTests.class)
 final class CliArchitectureTest {
     @ArchTest
-    static final ArchRule progress_display_is_generic =
-            noClasses()
-                    .that()
-                    .resideInAPackage("dev.rappel.cli.progress..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "dev.rappel.cli.lab..",
-                            "dev.rappel.modules..",
-                            "dev.rappel.engine.run..");
+    static final ArchRule progress_display_is_generic = noClasses()
+            .that()
+            .resideInAPackage("dev.rappel.cli.progress..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.rappel.cli.lab..", "dev.rappel.modules..", "dev.rappel.engine.run..");
 
     @ArchTest
-    static final ArchRule commands_use_modules_only_through_the_engine =
-            noClasses()
-                    .that()
-                    .resideInAnyPackage("dev.rappel.cli", "dev.rappel.cli.command", "dev.rappel.cli.session", "dev.rappel.cli.terminal").should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("dev.rappel.modules..");
+    static final ArchRule commands_use_modules_only_through_the_engine = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "dev.rappel.cli", "dev.rappel.cli.command", "dev.rappel.cli.session", "dev.rappel.cli.terminal")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.rappel.modules..");
 }

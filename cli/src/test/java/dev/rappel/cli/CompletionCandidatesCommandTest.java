@@ -13,25 +13,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The words that shells offer; the last one given is the one at the cursor. */
 final class CompletionCandidatesCommandTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static List<String> offered(String... words) {
         List<String> all = new ArrayList<>(List.of(CompletionCandidatesCommand.NAME, "--"));
         all.addAll(List.of(words));
         StringWriter out = new StringWriter();
-        int code =
-                Main.commandLine()
-                        .setOut(new PrintWriter(out, true))
-                        .execute(all.toArray(String[]::new));
+        int code = Main.commandLine().setOut(new PrintWriter(out, true)).execute(all.toArray(String[]::new));
         assertThat(code).isZero();
         return out.toString().lines().toList();
     }
 
     @Test
     void commands_and_options_are_offered_but_not_this_one() {
-        assertThat(offered(""))
-                .contains("run", "lab")
-                .doesNotContain(CompletionCandidatesCommand.NAME);
+        assertThat(offered("")).contains("run", "lab").doesNotContain(CompletionCandidatesCommand.NAME);
         assertThat(offered("pl")).containsExactlyInAnyOrder("plan", "playbooks");
         assertThat(offered("lab", "")).contains("up", "down").doesNotContain("run");
         assertThat(offered("run", "--fo")).containsExactly("--forks");
@@ -41,10 +37,8 @@ final class CompletionCandidatesCommandTest {
     @Test
     void hosts_groups_and_modules_are_offered_where_they_fit() throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[web]\nh1\nh2\n[db]\nd1\n");
-        assertThat(offered("run", "p.yml", "-i", hosts.toString(), "-l", ""))
-                .contains("web", "db", "h1", "h2", "d1");
-        assertThat(offered("inventory", "-i", hosts.toString(), "--host", "h"))
-                .containsExactlyInAnyOrder("h1", "h2");
+        assertThat(offered("run", "p.yml", "-i", hosts.toString(), "-l", "")).contains("web", "db", "h1", "h2", "d1");
+        assertThat(offered("inventory", "-i", hosts.toString(), "--host", "h")).containsExactlyInAnyOrder("h1", "h2");
         assertThat(offered("modules", "etcd.h")).contains("etcd.health");
     }
 
@@ -52,8 +46,7 @@ final class CompletionCandidatesCommandTest {
     void a_pattern_and_an_option_with_its_value_are_continued() throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[web]\nh1\n[db]\nd1\n");
         String inventory = "--inventory=" + hosts;
-        assertThat(offered("run", "p.yml", inventory, "-l", "web,!d"))
-                .containsExactly("web,!db", "web,!d1");
+        assertThat(offered("run", "p.yml", inventory, "-l", "web,!d")).containsExactly("web,!db", "web,!d1");
         assertThat(offered("run", "p.yml", inventory, "--limit=h")).containsExactly("--limit=h1");
         assertThat(offered("run", "--inventory=x")).containsExactly(":");
         assertThat(offered("facts", "-i", "'" + hosts + "'", "h")).containsExactly("h1");

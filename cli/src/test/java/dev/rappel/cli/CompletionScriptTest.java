@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class CompletionScriptTest {
     private static final Path SCRIPT = Path.of("../dist/src/main/completions/rappel.bash");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /**
      * What bash puts behind the last sign at which it splits.
@@ -23,14 +24,11 @@ final class CompletionScriptTest {
      */
     private List<String> offered(String line, String... pieces) throws Exception {
         String rappel =
-                "rappel() { "
-                        + String.join(" ", RappelProcess.commandLine("\"$@\""))
-                        + "; }\ncompopt() { :; }\n";
-        String ask =
-                """
-                . "$1" && COMP_LINE=$2 && shift 2 && COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
-                _rappel && printf '%s\\n' "${COMPREPLY[@]}"
-                """;
+                "rappel() { " + String.join(" ", RappelProcess.commandLine("\"$@\"")) + "; }\ncompopt() { :; }\n";
+        String ask = """
+            . "$1" && COMP_LINE=$2 && shift 2 && COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
+            _rappel && printf '%s\\n' "${COMPREPLY[@]}"
+            """;
         List<String> bash = new ArrayList<>(List.of("bash", "-c", rappel + ask, "-"));
         bash.addAll(List.of(SCRIPT.toRealPath().toString(), line));
         bash.addAll(List.of(pieces));
@@ -40,22 +38,20 @@ final class CompletionScriptTest {
     @Test
     void words_are_put_together_and_the_last_piece_is_replaced() throws Exception {
         Files.writeString(folder.resolve("my.ini"), "[web]\nh1\nh2\n");
-        assertThat(
-                        offered(
-                                "rappel run x.yml --inventory=my.ini -l web:h",
-                                "rappel",
-                                "run",
-                                "x.yml",
-                                "--inventory",
-                                "=",
-                                "my.ini",
-                                "-l",
-                                "web",
-                                ":",
-                                "h"))
+        assertThat(offered(
+                        "rappel run x.yml --inventory=my.ini -l web:h",
+                        "rappel",
+                        "run",
+                        "x.yml",
+                        "--inventory",
+                        "=",
+                        "my.ini",
+                        "-l",
+                        "web",
+                        ":",
+                        "h"))
                 .containsExactly("h1", "h2");
-        assertThat(offered("rappel run -e @m", "rappel", "run", "-e", "@", "m"))
-                .containsExactly("@my.ini");
+        assertThat(offered("rappel run -e @m", "rappel", "run", "-e", "@", "m")).containsExactly("@my.ini");
         assertThat(offered("rappel run -i ", "rappel", "run", "-i", "")).containsExactly("my.ini");
     }
 }

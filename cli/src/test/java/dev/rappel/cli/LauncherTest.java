@@ -10,19 +10,15 @@ import org.junit.jupiter.api.Test;
 final class LauncherTest {
     @Test
     void a_jdk_is_found_without_a_home_directory() throws Exception {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                "/bin/sh",
-                                "-euc",
-                                ". ../.mvn/jdk.sh; jdk_find rappel; echo \"$JAVA_HOME\"")
-                        .redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(
+                        "/bin/sh", "-euc", ". ../.mvn/jdk.sh; jdk_find rappel; echo \"$JAVA_HOME\"")
+                .redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().put("PATH", "/usr/bin:/bin");
         String home = System.getProperty("java.home");
         builder.environment().put("JAVA_HOME", home);
         Process process = builder.start();
-        String said =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(said).isEqualTo(home);
     }

@@ -23,21 +23,16 @@ final class MainTest {
     @Test
     void an_unknown_option_is_a_usage_error() {
         assertThat(run("--verson")).isEqualTo(64);
-        assertThat(err.toString())
-                .contains("--verson")
-                .contains("--version")
-                .contains("help: rappel --help");
+        assertThat(err.toString()).contains("--verson").contains("--version").contains("help: rappel --help");
     }
 
     @Test
     void ansible_playbook_options_get_a_hint() {
         assertThat(run("run", "--check", "p.yml")).isEqualTo(64);
-        assertThat(err.toString())
-                .isEqualTo(
-                        """
-                        rappel: Unknown option: '--check'
-                          help: `rappel plan` shows what a run would do
-                        """);
+        assertThat(err.toString()).isEqualTo("""
+            rappel: Unknown option: '--check'
+              help: `rappel plan` shows what a run would do
+            """);
         assertThat(run("roll.yml", "-i", "hosts.yml")).isEqualTo(64);
         assertThat(err.toString()).endsWith("specify a command: `rappel plan roll.yml`\n");
     }
@@ -74,8 +69,7 @@ final class MainTest {
     }
 
     @Test
-    void a_file_without_plays_is_not_run_as_if_all_were_done(@TempDir Path folder)
-            throws Exception {
+    void a_file_without_plays_is_not_run_as_if_all_were_done(@TempDir Path folder) throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[web]\nh1\n");
         Path values = Files.writeString(folder.resolve("values.yml"), "version: 1\n");
         for (String command : List.of("plan", "run")) {

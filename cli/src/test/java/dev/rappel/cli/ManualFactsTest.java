@@ -25,29 +25,23 @@ import picocli.CommandLine;
 final class ManualFactsTest {
     private static final List<String> SOURCES =
             List.of("engine", "modules/core", "modules/etcd", "lab", "cli", "e2e", "testkit");
-    private static final Pattern SHIPPED =
-            Pattern.compile("(?<![/.\\w])etcd-[a-z][a-z0-9.-]*\\.(?:yml|ini)");
+    private static final Pattern SHIPPED = Pattern.compile("(?<![/.\\w])etcd-[a-z][a-z0-9.-]*\\.(?:yml|ini)");
     private static final Pattern VARIABLE = Pattern.compile("\\betcd_[a-z_]+");
 
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Za-z]*)[.`]");
 
     /** Variables that the shipped playbooks give each other. */
-    private static final Set<String> INNER =
-            Set.of("etcd_from", "etcd_to", "etcd_step_version", "etcd_way_back");
+    private static final Set<String> INNER = Set.of("etcd_from", "etcd_to", "etcd_step_version", "etcd_way_back");
 
     /** Messages, the first of them between backticks, in the first column of a table. */
-    private static final Pattern MESSAGES =
-            Pattern.compile("(?m)^\\| message \\|.*\\n\\|[ -].*\\n((?:\\|.*\\n?)+)");
+    private static final Pattern MESSAGES = Pattern.compile("(?m)^\\| message \\|.*\\n\\|[ -].*\\n((?:\\|.*\\n?)+)");
 
     /** In messages, too: they name the playbook that helps. */
     @Test
     void every_playbook_that_is_named_is_shipped() throws IOException {
         Set<String> shipped = new TreeSet<>();
-        for (Path file :
-                Stream.concat(
-                                ManualTest.files("playbooks", ""),
-                                ManualTest.files("inventories", ""))
-                        .toList()) {
+        for (Path file : Stream.concat(ManualTest.files("playbooks", ""), ManualTest.files("inventories", ""))
+                .toList()) {
             shipped.add(file.getFileName().toString());
         }
         StringBuilder text = new StringBuilder(sources());
@@ -130,7 +124,8 @@ final class ManualFactsTest {
         String printed = sources();
         int quoted = 0;
         for (Path page : ManualTest.pages().toList()) {
-            for (MatchResult table : MESSAGES.matcher(Files.readString(page)).results().toList()) {
+            for (MatchResult table :
+                    MESSAGES.matcher(Files.readString(page)).results().toList()) {
                 for (String row : table.group(1).lines().toList()) {
                     assertThat(row).as("row in %s", page).matches("\\| `[^`]+`.*");
                     String message = row.split("`", 3)[1];
@@ -166,26 +161,20 @@ final class ManualFactsTest {
     }
 
     @Test
-    void the_error_that_the_page_of_playbooks_shows_is_printed(@TempDir Path folder)
-            throws IOException {
+    void the_error_that_the_page_of_playbooks_shows_is_printed(@TempDir Path folder) throws IOException {
         String page = Files.readString(ManualTest.TOP.resolve("docs/language.md"));
         String shown = page.substring(page.indexOf("error[")).split("\n```", 2)[0];
-        Path playbook =
-                Files.writeString(
-                        folder.resolve("roll.yml"),
-                        """
-                        - hosts: all
-                          vars: {version: "1"}
-                          tasks:
-                            - name: Version
-                              copy:
-                                dest: /srv/version
-                                content: "{{versoin}}"
-                        """);
+        Path playbook = Files.writeString(folder.resolve("roll.yml"), """
+            - hosts: all
+              vars: {version: "1"}
+              tasks:
+                - name: Version
+                  copy:
+                    dest: /srv/version
+                    content: "{{versoin}}"
+            """);
         StringWriter err = new StringWriter();
-        Main.commandLine()
-                .setErr(new PrintWriter(err))
-                .execute("check", playbook.toString(), "-i", "h1,");
+        Main.commandLine().setErr(new PrintWriter(err)).execute("check", playbook.toString(), "-i", "h1,");
         assertThat(err.toString().replace(folder + "/", "")).contains(shown);
     }
 }

@@ -27,14 +27,11 @@ final class ManualTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
 
     /** Lines that are set apart, and what stands between backticks. */
-    private static final Pattern CODE =
-            Pattern.compile("(?ms)^```.*?^```$|^(?: {4}|#  +)\\S[^\\n]*$|`[^`\\n]+`");
+    private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|^(?: {4}|#  +)\\S[^\\n]*$|`[^`\\n]+`");
 
     private static final Pattern COMMAND =
-            Pattern.compile(
-                    "(?:^|[`&] ?|\\s)(?:\\./)?rappel ((?:lab |inventory )?[a-z][^`#|&>\\n]*)");
-    private static final Pattern SCRIPT =
-            Pattern.compile("(\\./[a-z.]+|bench/[a-z]+\\.sh)(?: ([a-z]+)\\b)?");
+            Pattern.compile("(?:^|[`&] ?|\\s)(?:\\./)?rappel ((?:lab |inventory )?[a-z][^`#|&>\\n]*)");
+    private static final Pattern SCRIPT = Pattern.compile("(\\./[a-z.]+|bench/[a-z]+\\.sh)(?: ([a-z]+)\\b)?");
 
     static Stream<Path> pages() throws IOException {
         return Stream.concat(Stream.of(TOP.resolve("README.md")), files("docs", ".md"));
@@ -78,11 +75,10 @@ final class ManualTest {
     private static List<String> anchors(Path page) throws IOException {
         return Files.readAllLines(page).stream()
                 .filter(line -> line.startsWith("#"))
-                .map(line ->
-                        line.replaceFirst("^#+ ", "")
-                                .toLowerCase(Locale.ROOT)
-                                .replaceAll("[^a-z0-9 _-]", "")
-                                .replace(' ', '-'))
+                .map(line -> line.replaceFirst("^#+ ", "")
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9 _-]", "")
+                        .replace(' ', '-'))
                 .toList();
     }
 
@@ -90,11 +86,10 @@ final class ManualTest {
     @MethodSource("commented")
     void every_command_is_understood(Path page) throws IOException {
         for (MatchResult found : inCode(COMMAND, page)) {
-            String[] words =
-                    Arrays.stream(found.group(1).strip().split("\\s+"))
-                            .filter(word -> !word.matches("…|\\.\\.\\.|or"))
-                            .map(word -> word.replaceAll("[\\[\\]]", ""))
-                            .toArray(String[]::new);
+            String[] words = Arrays.stream(found.group(1).strip().split("\\s+"))
+                    .filter(word -> !word.matches("…|\\.\\.\\.|or"))
+                    .map(word -> word.replaceAll("[\\[\\]]", ""))
+                    .toArray(String[]::new);
             assertThatCode(() -> parse(words))
                     .as("%s in %s", String.join(" ", words), page)
                     .doesNotThrowAnyException();

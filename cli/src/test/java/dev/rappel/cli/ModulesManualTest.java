@@ -25,18 +25,16 @@ final class ModulesManualTest {
     @Test
     void the_page_says_what_the_modules_declare() throws IOException {
         Collection<ModuleSpec<?>> specs = Modules.installed().all();
-        page.append(
-                """
-                # Modules
+        page.append("""
+            # Modules
 
-                This page is made from the modules' own declarations; `rappel modules NAME` prints the same. Every registered result also has
-                `changed` and `skipped`.
+            This page is made from the modules' own declarations; `rappel modules NAME` prints the same. Every registered result also has
+            `changed` and `skipped`.
 
-                """);
-        page.append(
-                specs.stream()
-                        .map(s -> "[`%s`](#%s)".formatted(s.name(), s.name().replace(".", "")))
-                        .collect(Collectors.joining(", ", "", "\n")));
+            """);
+        page.append(specs.stream()
+                .map(s -> "[`%s`](#%s)".formatted(s.name(), s.name().replace(".", "")))
+                .collect(Collectors.joining(", ", "", "\n")));
         specs.forEach(this::describe);
         if (Boolean.getBoolean("golden.update")) {
             Path _ = Files.writeString(PAGE, page);
@@ -82,8 +80,7 @@ final class ModulesManualTest {
         if (spec.freeForm().filter(argument.name()::equals).isPresent()) {
             meaning.add("May stand right after the module's name.");
         }
-        argument.variable()
-                .ifPresent(v -> meaning.add("Left out: the variable `" + v + "`, if set."));
+        argument.variable().ifPresent(v -> meaning.add("Left out: the variable `" + v + "`, if set."));
         row(argument.name(), String.join(", ", value), String.join(" ", meaning));
     }
 

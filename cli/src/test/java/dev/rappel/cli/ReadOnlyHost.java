@@ -42,8 +42,7 @@ public record ReadOnlyHost(String name, ConnectionCache connectionCache) impleme
             ProcessBuilder builder =
                     new ProcessBuilder(words).redirectInput(Path.of("/dev/null").toFile());
             builder.environment().put("LC_ALL", "C");
-            script.environment()
-                    .forEach((key, value) -> builder.environment().put(key, word(value)));
+            script.environment().forEach((key, value) -> builder.environment().put(key, word(value)));
             Process process = builder.start();
             // What a plan asks for fits into the pipe.
             String out = text(process.getInputStream().readAllBytes());
@@ -70,9 +69,7 @@ public record ReadOnlyHost(String name, ConnectionCache connectionCache) impleme
     @Override
     public Optional<byte[]> read(String path, long limit) throws Failure {
         try {
-            return Files.exists(Path.of(path))
-                    ? Optional.of(Files.readAllBytes(Path.of(path)))
-                    : Optional.empty();
+            return Files.exists(Path.of(path)) ? Optional.of(Files.readAllBytes(Path.of(path))) : Optional.empty();
         } catch (IOException e) {
             throw broken(e);
         }

@@ -38,8 +38,7 @@ final class ReleasedInterfaceTest {
             JsonNode line = new ObjectMapper().readTree(event);
             fields("event " + line.path("event").asText(), line);
         }
-        assertThat(offered)
-                .containsAll(Files.readAllLines(RESOURCES.resolve("released/interface.txt")));
+        assertThat(offered).containsAll(Files.readAllLines(RESOURCES.resolve("released/interface.txt")));
     }
 
     private void commands(String name, CommandLine command) {
@@ -70,13 +69,11 @@ final class ReleasedInterfaceTest {
     private void type(String name, ValueType type) {
         switch (type) {
             case ValueType.Simple simple -> offered.add(name + ": " + simple);
-            case ValueType.Choice(List<String> words) ->
-                    words.forEach(word -> offered.add(name + ": " + word));
+            case ValueType.Choice(List<String> words) -> words.forEach(word -> offered.add(name + ": " + word));
             case ValueType.ListType(ValueType of) -> type(name + "[]", of);
             case ValueType.Table(ValueType of) -> type(name + ".*", of);
             case ValueType.Secret(ValueType of) -> type(name + " (secret)", of);
-            case ValueType.MapType fields ->
-                    fields.fields().forEach((field, of) -> type(name + "." + field, of));
+            case ValueType.MapType fields -> fields.fields().forEach((field, of) -> type(name + "." + field, of));
         }
     }
 

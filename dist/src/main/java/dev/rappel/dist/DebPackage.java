@@ -15,8 +15,7 @@ final class DebPackage {
 
     private DebPackage() {}
 
-    static Path write(FileTree image, String version, String machine, Path directory)
-            throws IOException {
+    static Path write(FileTree image, String version, String machine, Path directory) throws IOException {
         String architecture = machine.equals("aarch64") ? "arm64" : "amd64";
 
         Path file = directory.resolve("rappel_" + version + "_" + architecture + ".deb");
@@ -25,52 +24,39 @@ final class DebPackage {
         for (FileTree.Entry entry : image.entries()) {
             size += entry.isDirectory() ? 0 : Files.size(entry.file());
         }
-        Path control =
-                Files.writeString(
-                        parts.resolve("control"),
-                        """
-                        Package: rappel
-                        Version: %s
-                        Architecture: %s
-                        Maintainer: %s
-                        Installed-Size: %d
-                        Depends: libc6
-                        Section: admin
-                        Priority: optional
-                        Description: %s
-                         %s
-                        """
-                                .formatted(
-                                        version,
-                                        architecture,
-                                        PackageDescription.MAINTAINER,
-                                        size / 1024,
-                                        PackageDescription.SUMMARY,
-                                        PackageDescription.DESCRIPTION.replace("\n", "\n ")));
-        FileTree controlFiles =
-                new FileTree(List.of(new FileTree.Entry("control", control)), image.time());
+        Path control = Files.writeString(parts.resolve("control"), """
+            Package: rappel
+            Version: %s
+            Architecture: %s
+            Maintainer: %s
+            Installed-Size: %d
+            Depends: libc6
+            Section: admin
+            Priority: optional
+            Description: %s
+             %s
+            """.formatted(
+                        version,
+                        architecture,
+                        PackageDescription.MAINTAINER,
+                        size / 1024,
+                        PackageDescription.SUMMARY,
+                        PackageDescription.DESCRIPTION.replace("\n", "\n ")));
+        FileTree controlFiles = new FileTree(List.of(new FileTree.Entry("control", control)), image.time());
         try (OutputStream out = Files.newOutputStream(file);
                 ArArchiveOutputStream ar = new ArArchiveOutputStream(out)) {
-            Path format =
-                    Files.write(
-                            parts.resolve("debian-binary"),
-                            "2.0\n".getBytes(StandardCharsets.US_ASCII));
-            for (Path part :
-                    List.of(
-                            format,
-                            TarArchive.write(controlFiles, ".", parts.resolve("control.tar.gz")),
-                            TarArchive.write(
-                                    withDebianZshPath(image),
-                                    "./usr",
-                                    parts.resolve("data.tar.gz")))) {
-                ar.putArchiveEntry(
-                        new ArArchiveEntry(
-                                part.getFileName().toString(),
-                                Files.size(part),
-                                0,
-                                0,
-                                MODE,
-                                image.time().getEpochSecond()));
+            Path format = Files.write(parts.resolve("debian-binary"), "2.0\n".getBytes(StandardCharsets.US_ASCII));
+            for (Path part : List.of(
+                    format,
+                    TarArchive.write(controlFiles, ".", parts.resolve("control.tar.gz")),
+                    TarArchive.write(withDebianZshPath(image), "./usr", parts.resolve("data.tar.gz")))) {
+                ar.putArchiveEntry(new ArArchiveEntry(
+                        part.getFileName().toString(),
+                        Files.size(part),
+                        0,
+                        0,
+                        MODE,
+                        image.time().getEpochSecond()));
                 Files.copy(part, ar);
                 ar.closeArchiveEntry();
             }
@@ -83,13 +69,8 @@ final class DebPackage {
     private static FileTree withDebianZshPath(FileTree image) {
         return new FileTree(
                 image.entries().stream()
-                        .map(e ->
-                                new FileTree.Entry(
-                                        e.name()
-                                                .replace(
-                                                        "share/zsh/site-functions",
-                                                        "share/zsh/vendor-completions"),
-                                        e.file()))
+                        .map(e -> new FileTree.Entry(
+                                e.name().replace("share/zsh/site-functions", "share/zsh/vendor-completions"), e.file()))
                         .toList(),
                 image.time());
     }

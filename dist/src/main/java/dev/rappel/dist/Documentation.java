@@ -20,13 +20,9 @@ final class Documentation {
         FileTree.copy(project.resolve("docs"), manual.resolve("docs"));
         ManPages.write(share.resolve("man/man1"));
         Path completions = project.resolve("dist/src/main/completions");
-        FileTree.copy(
-                completions.resolve("rappel.bash"),
-                share.resolve("bash-completion/completions/rappel"));
+        FileTree.copy(completions.resolve("rappel.bash"), share.resolve("bash-completion/completions/rappel"));
         FileTree.copy(completions.resolve("_rappel"), share.resolve("zsh/site-functions/_rappel"));
-        FileTree.copy(
-                completions.resolve("rappel.fish"),
-                share.resolve("fish/vendor_completions.d/rappel.fish"));
+        FileTree.copy(completions.resolve("rappel.fish"), share.resolve("fish/vendor_completions.d/rappel.fish"));
         StringWriter schema = new StringWriter();
         Main.commandLine("schema").setOut(new PrintWriter(schema)).execute("schema");
         Path directory = Files.createDirectories(share.resolve("rappel"));

@@ -57,9 +57,7 @@ final class ManPages {
         description.forEach(this::text);
         if (!spec.positionalParameters().isEmpty()) {
             section("ARGUMENTS");
-            spec.positionalParameters().stream()
-                    .filter(p -> !p.hidden())
-                    .forEach(p -> item(p.paramLabel(), p));
+            spec.positionalParameters().stream().filter(p -> !p.hidden()).forEach(p -> item(p.paramLabel(), p));
         }
         section("OPTIONS");
         spec.options().stream().filter(o -> !o.hidden()).forEach(o -> item(label(o), o));
@@ -67,8 +65,9 @@ final class ManPages {
             section("COMMANDS");
             command.getSubcommands().values().forEach(c -> subcommandItem(c.getCommandSpec()));
         }
-        List<String> notes =
-                Arrays.stream(spec.usageMessage().footer()).filter(l -> !l.isBlank()).toList();
+        List<String> notes = Arrays.stream(spec.usageMessage().footer())
+                .filter(l -> !l.isBlank())
+                .toList();
         if (!notes.isEmpty()) {
             section("NOTES");
             // No filling: some lines have columns.

@@ -35,8 +35,7 @@ public final class PackageBuild {
         // ./rappel compares against this time, so that a source saved during the build causes a
         // rebuild.
         Files.setLastModifiedTime(
-                Files.write(target.resolve("built"), new byte[0]),
-                FileTime.from(Instant.parse(args[3])));
+                Files.write(target.resolve("built"), new byte[0]), FileTime.from(Instant.parse(args[3])));
         if (Boolean.parseBoolean(args[4])) {
             packages(project, image, version, time);
         }
@@ -60,22 +59,18 @@ public final class PackageBuild {
         }
     }
 
-    private static void packages(Path project, Path image, String version, Instant time)
-            throws IOException {
+    private static void packages(Path project, Path image, String version, Instant time) throws IOException {
         Path directory = project.resolve("dist/target/packages");
         FileTree.delete(directory);
         Files.createDirectories(directory);
         FileTree files = FileTree.of(image, time);
         String machine = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
         String name = String.format(Locale.ROOT, "rappel-%s-linux-%s", version, machine);
-        List<Path> packages =
-                List.of(
-                        TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
-                        DebPackage.write(files, version, machine, directory),
-                        RpmPackage.write(files, version, machine, directory),
-                        Files.copy(
-                                project.resolve("cli/target/sbom.json"),
-                                directory.resolve(name + ".cdx.json")));
+        List<Path> packages = List.of(
+                TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
+                DebPackage.write(files, version, machine, directory),
+                RpmPackage.write(files, version, machine, directory),
+                Files.copy(project.resolve("cli/target/sbom.json"), directory.resolve(name + ".cdx.json")));
         Checksums.write(packages, directory.resolve("SHA256SUMS"));
         packages.forEach(f -> System.out.println("built " + f));
     }

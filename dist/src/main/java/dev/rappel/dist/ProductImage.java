@@ -68,15 +68,13 @@ final class ProductImage {
     private List<Path> jars(String version) throws IOException {
         Path classes = target.resolve("picocli-classes");
         FileTree.delete(classes);
-        List<String> arguments =
-                new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", classes.toString()));
+        List<String> arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", classes.toString()));
         try (Stream<Path> sources = Files.list(target.resolve("picocli/picocli"))) {
             sources.map(Path::toString).sorted().forEach(arguments::add);
         }
         run("javac", arguments.toArray(String[]::new));
         Path cli = project.resolve("cli/target");
-        List<Path> jars =
-                new ArrayList<>(List.of(classes, cli.resolve("rappel-cli-" + version + ".jar")));
+        List<Path> jars = new ArrayList<>(List.of(classes, cli.resolve("rappel-cli-" + version + ".jar")));
         for (String jar :
                 Files.readString(cli.resolve("libraries.classpath")).strip().split(":", -1)) {
             jars.add(Path.of(jar));
@@ -87,10 +85,9 @@ final class ProductImage {
     /** The suffix of the version that names the commit; empty outside a Git checkout. */
     private String commit() throws InterruptedException {
         try {
-            LocalCommand.Result described =
-                    LocalCommand.of("git", "describe", "--always", "--dirty", "--exclude=*")
-                            .in(project)
-                            .run();
+            LocalCommand.Result described = LocalCommand.of("git", "describe", "--always", "--dirty", "--exclude=*")
+                    .in(project)
+                    .run();
             return described.ok() ? " (commit " + described.out().strip() + ")" : "";
         } catch (Failure gitIsMissing) {
             return "";
@@ -104,10 +101,9 @@ final class ProductImage {
     }
 
     private static void run(String tool, String... words) {
-        int code =
-                ToolProvider.findFirst(tool)
-                        .orElseThrow(() -> new IllegalStateException("this JDK has no " + tool))
-                        .run(System.out, System.err, arguments);
+        int code = ToolProvider.findFirst(tool)
+                .orElseThrow(() -> new IllegalStateException("this JDK has no " + tool))
+                .run(System.out, System.err, arguments);
         if (code != 0) {
             throw new IllegalStateException(tool + " failed with " + code);
         }

@@ -37,20 +37,14 @@ import java.util.regex.Pattern;
  */
 final class ProductJar {
     private static final String SERVICES = "META-INF/services/";
-    private static final Pattern NATIVE =
-            Pattern.compile(
-                    "META-INF/native/(lib.*-linux-"
-                            + (System.getProperty("os.arch").equals("aarch64")
-                                    ? "aarch_64"
-                                    : "x86_64")
-                            + "\\.so)");
-    private static final Pattern EXCLUDED =
-            Pattern.compile(
-                    "META-INF/(MANIFEST\\.MF|native/.*|maven/.*|[^/]*\\.(SF|RSA|DSA|EC)|services/java\\.security\\.Provider)"
-                            + "|(.*/)?module-info\\.class");
+    private static final Pattern NATIVE = Pattern.compile("META-INF/native/(lib.*-linux-"
+            + (System.getProperty("os.arch").equals("aarch64") ? "aarch_64" : "x86_64")
+            + "\\.so)");
+    private static final Pattern EXCLUDED = Pattern.compile(
+            "META-INF/(MANIFEST\\.MF|native/.*|maven/.*|[^/]*\\.(SF|RSA|DSA|EC)|services/java\\.security\\.Provider)"
+                    + "|(.*/)?module-info\\.class");
 
-    private static final Pattern LEGAL =
-            Pattern.compile("(?:META-INF/)?([^/]*(?:NOTICE|LICENSE)[^/]*)");
+    private static final Pattern LEGAL = Pattern.compile("(?:META-INF/)?([^/]*(?:NOTICE|LICENSE)[^/]*)");
     private final Path home;
     private final JarOutputStream out;
     private final LocalDateTime time;
@@ -69,12 +63,9 @@ final class ProductJar {
      *
      * @param sources jars and class directories
      */
-    static void write(Path home, List<Path> sources, String version, Instant time)
-            throws IOException {
+    static void write(Path home, List<Path> sources, String version, Instant time) throws IOException {
         Files.createDirectories(home.resolve("native"));
-        try (OutputStream file =
-                        new BufferedOutputStream(
-                                Files.newOutputStream(home.resolve("rappel.jar")));
+        try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(home.resolve("rappel.jar")));
                 JarOutputStream out = new JarOutputStream(file)) {
             ProductJar jar = new ProductJar(home, out, time);
             jar.put(JarFile.MANIFEST_NAME, manifest(version));
@@ -111,9 +102,9 @@ final class ProductJar {
     }
 
     private void addJar(Path file) throws IOException {
-        try (JarFile jar =
-                new JarFile(file.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
-            for (JarEntry entry : jar.versionedStream().filter(e -> !e.isDirectory()).toList()) {
+        try (JarFile jar = new JarFile(file.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
+            for (JarEntry entry :
+                    jar.versionedStream().filter(e -> !e.isDirectory()).toList()) {
                 Matcher legal = LEGAL.matcher(entry.getName());
                 if (legal.matches()) {
                     String library = file.getFileName().toString().replaceFirst("\\.jar$", "");

@@ -13,18 +13,11 @@ import org.eclipse.packager.rpm.build.RpmBuilder;
 final class RpmPackage {
     private RpmPackage() {}
 
-    static Path write(FileTree image, String version, String machine, Path directory)
-            throws IOException {
+    static Path write(FileTree image, String version, String machine, Path directory) throws IOException {
         RpmVersion rpm = new RpmVersion(version, "1");
         Path file = directory.resolve(String.format(Locale.ROOT, "rappel-%s.%s.rpm", rpm, machine));
         try (RpmBuilder builder =
-                new RpmBuilder(
-                        "rappel",
-                        rpm,
-                        machine,
-                        file,
-                        StandardOpenOption.CREATE_NEW,
-                        StandardOpenOption.WRITE)) {
+                new RpmBuilder("rappel", rpm, machine, file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             RpmBuilder.PackageInformation information = builder.getInformation();
             information.setSummary(PackageDescription.SUMMARY);
             information.setDescription(PackageDescription.DESCRIPTION);
@@ -33,8 +26,7 @@ final class RpmPackage {
             information.setBuildHost("localhost");
             information.setLicense("see /usr/lib/rappel/legal and /usr/lib/rappel/runtime/legal");
             builder.setHeaderCustomizer(header ->
-                    header.putInt(
-                            RpmTag.BUILDTIME, Math.toIntExact(image.time().getEpochSecond())));
+                    header.putInt(RpmTag.BUILDTIME, Math.toIntExact(image.time().getEpochSecond())));
             BuilderContext files = builder.newContext();
             for (FileTree.Entry entry : image.entries()) {
                 String path = "/usr/" + entry.name();
@@ -51,9 +43,7 @@ final class RpmPackage {
     }
 
     private static void describe(
-            org.eclipse.packager.rpm.build.FileInformation info,
-            FileTree.Entry entry,
-            FileTree image) {
+            org.eclipse.packager.rpm.build.FileInformation info, FileTree.Entry entry, FileTree image) {
         info.setMode((short) entry.mode());
         info.setTimestamp(image.time());
         info.setUser("root");

@@ -39,8 +39,7 @@ final class StartupTraining {
             FileTree.copy(playbook, stage);
             Path wanted = Files.createDirectory(stage.resolve("wanted"));
             Files.writeString(wanted.resolve("copy"), "of " + wanted + "\n");
-            Files.writeString(
-                    wanted.resolve("template"), "# " + wanted + "\nword = one\nword = two\n");
+            Files.writeString(wanted.resolve("template"), "# " + wanted + "\nword = one\nword = two\n");
             KeyPair user = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
             KeyPair host = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
             Path key = stage.resolve("key");
@@ -65,10 +64,9 @@ final class StartupTraining {
         SshServer server = SshServer.setUpDefaultServer();
         server.setHost("127.0.0.1");
         server.setKeyPairProvider(KeyPairProvider.wrap(host));
-        server.setPublickeyAuthenticator(
-                (name, key, session) -> KeyUtils.compareKeys(key, user.getPublic()));
-        server.setCommandFactory((channel, command) ->
-                new ProcessShellFactory(command, "/bin/sh", "-c", command).createShell(channel));
+        server.setPublickeyAuthenticator((name, key, session) -> KeyUtils.compareKeys(key, user.getPublic()));
+        server.setCommandFactory(
+                (channel, command) -> new ProcessShellFactory(command, "/bin/sh", "-c", command).createShell(channel));
         return server;
     }
 
@@ -76,18 +74,16 @@ final class StartupTraining {
         Path known = stage.resolve("known_hosts");
         Files.writeString(known, "[127.0.0.1]:" + port + " " + PublicKeyEntry.toString(key) + "\n");
         return Files.writeString(
-                stage.resolve("hosts.yml"),
-                """
-                all:
-                  hosts:
-                    here: {ansible_host: 127.0.0.1, ansible_port: %1$d}
-                    again: {ansible_host: 127.0.0.1, ansible_port: %1$d}
-                  vars:
-                    folder: %2$s
-                    ansible_ssh_private_key_file: %3$s
-                    ansible_ssh_common_args: -F /dev/null -o UserKnownHostsFile=%4$s
-                """
-                        .formatted(port, stage.resolve("wanted"), stage.resolve("key"), known));
+                stage.resolve("hosts.yml"), """
+                    all:
+                      hosts:
+                        here: {ansible_host: 127.0.0.1, ansible_port: %1$d}
+                        again: {ansible_host: 127.0.0.1, ansible_port: %1$d}
+                      vars:
+                        folder: %2$s
+                        ansible_ssh_private_key_file: %3$s
+                        ansible_ssh_common_args: -F /dev/null -o UserKnownHostsFile=%4$s
+                    """.formatted(port, stage.resolve("wanted"), stage.resolve("key"), known));
     }
 
     private static void train(Path image, Path playbook, Path hosts, Path stage)
@@ -97,25 +93,16 @@ final class StartupTraining {
         // For this run only, the launcher writes the cache instead of reading it.
         String text = Files.readString(launcher);
         // Method profiles from this one run would slow other commands down.
-        Files.writeString(
-                launcher,
-                text.replace("-XX:AOTCache=", "-XX:-AOTRecordTraining -XX:AOTCacheOutput="));
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                launcher.toString(),
-                                "run",
-                                "--yes",
-                                playbook.toString(),
-                                "-i",
-                                hosts.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
+        Files.writeString(launcher, text.replace("-XX:AOTCache=", "-XX:-AOTRecordTraining -XX:AOTCacheOutput="));
+        ProcessBuilder builder = new ProcessBuilder(
+                        launcher.toString(), "run", "--yes", playbook.toString(), "-i", hosts.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
         builder.environment().remove("RAPPEL_JAVA_OPTS");
         builder.environment()
-                .putAll(
-                        Map.of(
-                                "RAPPEL_STATE", stage.resolve("state").toString(),
-                                "RAPPEL_CACHE", stage.resolve("cache").toString()));
+                .putAll(Map.of(
+                        "RAPPEL_STATE", stage.resolve("state").toString(),
+                        "RAPPEL_CACHE", stage.resolve("cache").toString()));
         Instant deadline = Instant.now().plus(TIMEOUT);
         int code = run(builder, deadline);
         // Another run, for example of a concurrent build, may hold this machine's lock.
@@ -126,13 +113,11 @@ final class StartupTraining {
         Files.writeString(launcher, text);
         List<String> output = Files.readAllLines(log);
         if (code != 0 || !Files.exists(image.resolve("lib/rappel/rappel.aot"))) {
-            throw new IllegalStateException(
-                    "the built image does not work:\n" + String.join("\n", output));
+            throw new IllegalStateException("the built image does not work:\n" + String.join("\n", output));
         }
     }
 
-    private static int run(ProcessBuilder builder, Instant deadline)
-            throws IOException, InterruptedException {
+    private static int run(ProcessBuilder builder, Instant deadline) throws IOException, InterruptedException {
         Process process = builder.start();
         if (!process.waitFor(Duration.between(Instant.now(), deadline))) {
             process.destroyForcibly();

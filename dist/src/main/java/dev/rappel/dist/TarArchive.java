@@ -20,8 +20,7 @@ final class TarArchive {
     static Path write(FileTree files, String directory, Path file) throws IOException {
         // Java's gzip header has no timestamp, so the archive is reproducible.
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER);
-                TarArchiveOutputStream tar =
-                        new TarArchiveOutputStream(new GZIPOutputStream(out, BUFFER), "UTF-8")) {
+                TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(out, BUFFER), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
             StringBuilder parent = new StringBuilder();
             for (String part : directory.split("/", -1)) {
@@ -31,8 +30,7 @@ final class TarArchive {
             }
             for (FileTree.Entry entry : files.entries()) {
                 TarArchiveEntry tarEntry =
-                        new TarArchiveEntry(
-                                directory + "/" + entry.name() + (entry.isDirectory() ? "/" : ""));
+                        new TarArchiveEntry(directory + "/" + entry.name() + (entry.isDirectory() ? "/" : ""));
                 tarEntry.setSize(entry.isDirectory() ? 0 : Files.size(entry.file()));
                 put(tar, tarEntry, files, entry.mode());
                 if (!entry.isDirectory()) {
@@ -44,8 +42,7 @@ final class TarArchive {
         return file;
     }
 
-    private static void put(
-            TarArchiveOutputStream tar, TarArchiveEntry entry, FileTree files, int mode)
+    private static void put(TarArchiveOutputStream tar, TarArchiveEntry entry, FileTree files, int mode)
             throws IOException {
         entry.setMode(mode);
         entry.setModTime(Date.from(files.time()));

@@ -29,7 +29,9 @@ final class PackageIT {
     private static final String LAB = "it-package";
     private static final long MAX_SIZE = 100_000_000;
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static Path rappel = Path.of("");
 
     @BeforeAll
@@ -48,8 +50,8 @@ final class PackageIT {
     }
 
     private static LocalCommand command(String... words) {
-        return LocalCommand.of(
-                        Stream.concat(Stream.of(rappel.toString()), Stream.of(words)).toList())
+        return LocalCommand.of(Stream.concat(Stream.of(rappel.toString()), Stream.of(words))
+                        .toList())
                 .within(Duration.ofMinutes(10));
     }
 
@@ -71,7 +73,10 @@ final class PackageIT {
                 LocalCommand.of("sh", "-c", "git rev-parse --short HEAD").run();
         assertThat(version.out()).contains(commit.out().strip());
         assertThat(command("playbooks").expect().out()).contains("etcd-health");
-        assertThat(command("check", "etcd-health", "-i", "h1,").in(directory).run().err())
+        assertThat(command("check", "etcd-health", "-i", "h1,")
+                        .in(directory)
+                        .run()
+                        .err())
                 .doesNotContain("does not exist");
     }
 
@@ -88,32 +93,32 @@ final class PackageIT {
                     names.add(root.resolve("usr").relativize(file).toString());
                     Files.createDirectories(file.getParent());
                     Files.copy(files, file);
-                    assertThat(file.toFile().setExecutable((entry.getMode() & 0111) != 0)).isTrue();
-                    assertThat(file.toFile().setLastModified(entry.getTime() * 1000)).isTrue();
+                    assertThat(file.toFile().setExecutable((entry.getMode() & 0111) != 0))
+                            .isTrue();
+                    assertThat(file.toFile().setLastModified(entry.getTime() * 1000))
+                            .isTrue();
                 }
             }
         }
         Path top = rappel.resolve("../..").normalize();
         try (Stream<Path> files = Files.walk(top)) {
             assertThat(names)
-                    .containsExactlyElementsOf(
-                            files.filter(Files::isRegularFile)
-                                    .map(f -> top.relativize(f).toString())
-                                    .sorted()
-                                    .toList());
+                    .containsExactlyElementsOf(files.filter(Files::isRegularFile)
+                            .map(f -> top.relativize(f).toString())
+                            .sorted()
+                            .toList());
         }
-        LocalCommand.Result version =
-                LocalCommand.of("bash", "--posix", root + "/usr/bin/rappel", "--version").expect();
+        LocalCommand.Result version = LocalCommand.of("bash", "--posix", root + "/usr/bin/rappel", "--version")
+                .expect();
         assertThat(version.out()).startsWith("rappel ");
     }
 
     @Test
     void the_notice_of_every_library_is_shipped() throws Exception {
         List<String> expected = new ArrayList<>();
-        for (String library :
-                Files.readString(Path.of("../cli/target/libraries.classpath"))
-                        .strip()
-                        .split(":", -1)) {
+        for (String library : Files.readString(Path.of("../cli/target/libraries.classpath"))
+                .strip()
+                .split(":", -1)) {
             try (ZipFile jar = new ZipFile(library)) {
                 String name = Path.of(library).getFileName().toString().replace(".jar", "");
                 jar.stream()
@@ -137,7 +142,8 @@ final class PackageIT {
         assertThat(prefix.resolve("share/doc/rappel/docs/etcd.md")).exists();
         assertThat(LocalCommand.of(prefix + "/bin/rappel", "playbooks").expect().out())
                 .contains("etcd-health");
-        LocalCommand.of("../install.sh", "--uninstall", "--prefix", prefix.toString()).expect();
+        LocalCommand.of("../install.sh", "--uninstall", "--prefix", prefix.toString())
+                .expect();
         try (Stream<Path> left = Files.walk(prefix)) {
             assertThat(left.filter(Files::isRegularFile)).isEmpty();
         }
@@ -150,14 +156,12 @@ final class PackageIT {
         command("lab", "down", "--name", LAB).run();
         command("lab", "up", "--name", LAB, "--hosts-only", "1").expect();
         try {
-            String onHost =
-                    "! command -v java && cat >/tmp/rappel.deb && sudo dpkg -i /tmp/rappel.deb >&2"
-                            + " && rappel --version && rappel playbooks && sudo dpkg -P rappel >&2"
-                            + " && ! ls -d /usr/lib/rappel /usr/bin/rappel";
-            LocalCommand.Result installed =
-                    command("lab", "ssh", "--name", LAB, "host1", onHost)
-                            .input(made(".deb"))
-                            .expect();
+            String onHost = "! command -v java && cat >/tmp/rappel.deb && sudo dpkg -i /tmp/rappel.deb >&2"
+                    + " && rappel --version && rappel playbooks && sudo dpkg -P rappel >&2"
+                    + " && ! ls -d /usr/lib/rappel /usr/bin/rappel";
+            LocalCommand.Result installed = command("lab", "ssh", "--name", LAB, "host1", onHost)
+                    .input(made(".deb"))
+                    .expect();
             assertThat(installed.out()).startsWith("rappel ").contains("etcd-health");
         } finally {
             command("lab", "down", "--name", LAB).run();

@@ -20,8 +20,7 @@ import org.yaml.snakeyaml.Yaml;
 /** The schema for editors, tried with a validator. */
 final class PlaybookSchemaTest {
     private final JsonSchema schema =
-            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
-                    .getSchema(PlaybookSchema.of(Modules.installed()));
+            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(PlaybookSchema.of(Modules.installed()));
 
     private List<String> mistakes(String playbook) {
         JsonNode node = new ObjectMapper().valueToTree(new Yaml().load(playbook));
@@ -31,13 +30,14 @@ final class PlaybookSchemaTest {
     @Test
     void every_shipped_playbook_fits() throws Exception {
         try (Stream<Path> files = Files.walk(Path.of("../playbooks"))) {
-            List<Path> playbooks =
-                    files.filter(f -> f.toString().endsWith(".yml"))
-                            .filter(f -> !f.endsWith("hosts.yml"))
-                            .toList();
+            List<Path> playbooks = files.filter(f -> f.toString().endsWith(".yml"))
+                    .filter(f -> !f.endsWith("hosts.yml"))
+                    .toList();
             assertThat(playbooks).hasSizeGreaterThan(8);
             for (Path playbook : playbooks) {
-                assertThat(mistakes(Files.readString(playbook))).as(playbook.toString()).isEmpty();
+                assertThat(mistakes(Files.readString(playbook)))
+                        .as(playbook.toString())
+                        .isEmpty();
             }
         }
     }
@@ -52,19 +52,16 @@ final class PlaybookSchemaTest {
 
     @Test
     void ansibles_words_that_a_playbook_may_have_are_no_mistakes() {
-        assertThat(
-                        mistakes(
-                                """
-                                - hosts: all
-                                  tasks:
-                                    - ansible.builtin.copy: {content: a, dest: /a}
-                                    - ansible.builtin.apt: {pkg: nginx, force_apt_get: true}
-                                    - yum: {name: nginx, state: installed}
-                                    - copy: {src: /a, dest: /b, remote_src: true}
-                                    - shell: make install
-                                      args: {chdir: /src}
-                                """))
-                .isEmpty();
+        assertThat(mistakes("""
+            - hosts: all
+              tasks:
+                - ansible.builtin.copy: {content: a, dest: /a}
+                - ansible.builtin.apt: {pkg: nginx, force_apt_get: true}
+                - yum: {name: nginx, state: installed}
+                - copy: {src: /a, dest: /b, remote_src: true}
+                - shell: make install
+                  args: {chdir: /src}
+            """)).isEmpty();
     }
 
     @Test
@@ -82,8 +79,9 @@ final class PlaybookSchemaTest {
                     .get(kind)
                     .get("properties")
                     .properties()
-                    .forEach(p ->
-                            assertThat(p.getValue().has("description")).as(p.getKey()).isTrue());
+                    .forEach(p -> assertThat(p.getValue().has("description"))
+                            .as(p.getKey())
+                            .isTrue());
         }
     }
 }

@@ -9,10 +9,9 @@ import java.util.stream.Stream;
 
 /** The {@code bin/rappel} that the build has produced, with the shipped jar and Java runtime. */
 public final class Launcher {
-    private static final Path PATH =
-            Path.of(System.getProperty("rappel.launcher", "../dist/target/image/bin/rappel"))
-                    .toAbsolutePath()
-                    .normalize();
+    private static final Path PATH = Path.of(System.getProperty("rappel.launcher", "../dist/target/image/bin/rappel"))
+            .toAbsolutePath()
+            .normalize();
 
     private Launcher() {}
 
@@ -20,8 +19,9 @@ public final class Launcher {
         return Stream.concat(Stream.of(PATH.toString()), Stream.of(arguments)).toList();
     }
 
-    public static LocalCommand.Result run(String... arguments)
-            throws Failure, InterruptedException {
-        return LocalCommand.of(commandLine(arguments)).within(Duration.ofMinutes(10)).run();
+    public static LocalCommand.Result run(String... arguments) throws Failure, InterruptedException {
+        return LocalCommand.of(commandLine(arguments))
+                .within(Duration.ofMinutes(10))
+                .run();
     }
 }

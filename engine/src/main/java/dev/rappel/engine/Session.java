@@ -40,8 +40,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         return plan(playbooks, new StrategyHostSorter(inventory));
     }
 
-    public Planned plan(List<Playbook> playbooks, HostSorter order)
-            throws Failure, InterruptedException {
+    public Planned plan(List<Playbook> playbooks, HostSorter order) throws Failure, InterruptedException {
         return plan(playbooks, order, List.of());
     }
 

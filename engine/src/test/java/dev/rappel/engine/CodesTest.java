@@ -16,22 +16,20 @@ import org.junit.jupiter.api.Test;
 
 /** Every code of every room has its own number, in its room's hundred, and is explained. */
 final class CodesTest {
-    private static final Map<String, String> ROOMS =
-            Map.of(
-                    "text", "R01",
-                    "value", "R01",
-                    "inventory", "R02",
-                    "playbook", "R03",
-                    "expr", "R04",
-                    "template", "R05",
-                    "module", "R06");
+    private static final Map<String, String> ROOMS = Map.of(
+            "text", "R01",
+            "value", "R01",
+            "inventory", "R02",
+            "playbook", "R03",
+            "expr", "R04",
+            "template", "R05",
+            "module", "R06");
 
     private static List<DiagnosticCode> codes() {
         List<DiagnosticCode> codes = new ArrayList<>();
-        for (JavaClass type :
-                new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .importPackages("dev.rappel.engine")) {
+        for (JavaClass type : new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages("dev.rappel.engine")) {
             if (type.isEnum() && type.isAssignableTo(DiagnosticCode.class)) {
                 for (Object constant : type.reflect().getEnumConstants()) {
                     codes.add((DiagnosticCode) constant);

@@ -22,12 +22,11 @@ public final class EmbeddedCases {
 
     public static void check(Path file, Function<SourceText, String> answer) throws IOException {
         String written = Files.readString(file);
-        String now =
-                List.of(written.split("====\n")).stream()
-                        .filter(c -> !c.isBlank())
-                        .map(c -> c.split("(?m)^----\n", 2)[0])
-                        .map(input -> input + "----\n" + answer.apply(source(input)) + "====\n")
-                        .collect(Collectors.joining());
+        String now = List.of(written.split("====\n")).stream()
+                .filter(c -> !c.isBlank())
+                .map(c -> c.split("(?m)^----\n", 2)[0])
+                .map(input -> input + "----\n" + answer.apply(source(input)) + "====\n")
+                .collect(Collectors.joining());
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(file, now);
         }
@@ -42,7 +41,10 @@ public final class EmbeddedCases {
     /** A diagnostic without decoration: these tests are about what it says and where. */
     public static String shown(Diagnostic diagnostic) {
         StringBuilder out = new StringBuilder();
-        out.append(diagnostic.code().id()).append(' ').append(diagnostic.title()).append('\n');
+        out.append(diagnostic.code().id())
+                .append(' ')
+                .append(diagnostic.title())
+                .append('\n');
         diagnostic.span().ifPresent(span -> out.append(marked(span, diagnostic.label())));
         diagnostic.related().forEach(r -> out.append(marked(r.span(), r.label())));
         diagnostic.notes().forEach(n -> out.append("  note: ").append(n).append('\n'));

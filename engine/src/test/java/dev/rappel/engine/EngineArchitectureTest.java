@@ -15,73 +15,61 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The directions in which the packages may depend on each other. */
-@AnalyzeClasses(
-        packages = "dev.rappel.engine",
-        importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.rappel.engine", importOptions = ImportOption.DoNotIncludeTests.class)
 final class EngineArchitectureTest {
     @ArchTest
-    static final ArchRule packages_depend_only_on_lower_layers =
-            layeredArchitecture()
-                    .consideringOnlyDependenciesInLayers()
-                    .withOptionalLayers(true)
-                    .layer("text")
-                    .definedBy("dev.rappel.engine.text..")
-                    .layer("value")
-                    .definedBy("dev.rappel.engine.value..")
-                    .layer("expr")
-                    .definedBy("dev.rappel.engine.expr..")
-                    .layer("template")
-                    .definedBy("dev.rappel.engine.template..")
-                    .layer("inventory")
-                    .definedBy("dev.rappel.engine.inventory..")
-                    .layer("playbook")
-                    .definedBy("dev.rappel.engine.playbook..")
-                    .layer("module")
-                    .definedBy("dev.rappel.engine.module..")
-                    .layer("plan")
-                    .definedBy("dev.rappel.engine.plan..")
-                    .layer("event")
-                    .definedBy("dev.rappel.engine.event..")
-                    .layer("run")
-                    .definedBy("dev.rappel.engine.run..")
-                    .layer("ssh")
-                    .definedBy("dev.rappel.engine.ssh..")
-                    .layer("report")
-                    .definedBy("dev.rappel.engine.report..")
-                    .whereLayer("text")
-                    .mayNotAccessAnyLayer()
-                    .whereLayer("value")
-                    .mayOnlyAccessLayers("text")
-                    .whereLayer("expr")
-                    .mayOnlyAccessLayers("value", "text")
-                    .whereLayer("template")
-                    .mayOnlyAccessLayers("value", "text")
-                    .whereLayer("inventory")
-                    .mayOnlyAccessLayers("value", "text")
-                    .whereLayer("module")
-                    .mayOnlyAccessLayers("value", "text")
-                    .whereLayer("playbook")
-                    .mayOnlyAccessLayers("expr", "template", "inventory", "module", "value", "text")
-                    .whereLayer("plan")
-                    .mayOnlyAccessLayers(
-                            "playbook", "module", "inventory", "expr", "template", "value", "text")
-                    .whereLayer("event")
-                    .mayOnlyAccessLayers("plan", "module", "value", "text")
-                    .whereLayer("run")
-                    .mayOnlyAccessLayers(
-                            "plan",
-                            "event",
-                            "playbook",
-                            "module",
-                            "inventory",
-                            "expr",
-                            "template",
-                            "value",
-                            "text")
-                    .whereLayer("ssh")
-                    .mayOnlyAccessLayers("module", "value", "text")
-                    .whereLayer("report")
-                    .mayOnlyAccessLayers("event", "plan", "module", "inventory", "value", "text");
+    static final ArchRule packages_depend_only_on_lower_layers = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .withOptionalLayers(true)
+            .layer("text")
+            .definedBy("dev.rappel.engine.text..")
+            .layer("value")
+            .definedBy("dev.rappel.engine.value..")
+            .layer("expr")
+            .definedBy("dev.rappel.engine.expr..")
+            .layer("template")
+            .definedBy("dev.rappel.engine.template..")
+            .layer("inventory")
+            .definedBy("dev.rappel.engine.inventory..")
+            .layer("playbook")
+            .definedBy("dev.rappel.engine.playbook..")
+            .layer("module")
+            .definedBy("dev.rappel.engine.module..")
+            .layer("plan")
+            .definedBy("dev.rappel.engine.plan..")
+            .layer("event")
+            .definedBy("dev.rappel.engine.event..")
+            .layer("run")
+            .definedBy("dev.rappel.engine.run..")
+            .layer("ssh")
+            .definedBy("dev.rappel.engine.ssh..")
+            .layer("report")
+            .definedBy("dev.rappel.engine.report..")
+            .whereLayer("text")
+            .mayNotAccessAnyLayer()
+            .whereLayer("value")
+            .mayOnlyAccessLayers("text")
+            .whereLayer("expr")
+            .mayOnlyAccessLayers("value", "text")
+            .whereLayer("template")
+            .mayOnlyAccessLayers("value", "text")
+            .whereLayer("inventory")
+            .mayOnlyAccessLayers("value", "text")
+            .whereLayer("module")
+            .mayOnlyAccessLayers("value", "text")
+            .whereLayer("playbook")
+            .mayOnlyAccessLayers("expr", "template", "inventory", "module", "value", "text")
+            .whereLayer("plan")
+            .mayOnlyAccessLayers("playbook", "module", "inventory", "expr", "template", "value", "text")
+            .whereLayer("event")
+            .mayOnlyAccessLayers("plan", "module", "value", "text")
+            .whereLayer("run")
+            .mayOnlyAccessLayers(
+                    "plan", "event", "playbook", "module", "inventory", "expr", "template", "value", "text")
+            .whereLayer("ssh")
+            .mayOnlyAccessLayers("module", "value", "text")
+            .whereLayer("report")
+            .mayOnlyAccessLayers("event", "plan", "module", "inventory", "value", "text");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =
@@ -95,9 +83,7 @@ final class EngineArchitectureTest {
         }
         assertThat(sources).isNotEmpty();
         for (Path source : sources) {
-            assertThat(Files.readString(source))
-                    .as(source.toString())
-                    .doesNotContainIgnoringCase("etcd");
+            assertThat(Files.readString(source)).as(source.toString()).doesNotContainIgnoringCase("etcd");
         }
     }
 }

@@ -40,11 +40,7 @@ final class InventoryFile {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
             Files.writeString(part, text());
-            Files.move(
-                    part,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot write the inventory")
                     .why(file + ": " + e.getMessage())
@@ -68,13 +64,11 @@ final class InventoryFile {
         hosts.values().forEach(variables -> variables.keySet().removeAll(common.keySet()));
         common.put("ansible_ssh_private_key_file", lab.hosts().directory().key().toString());
         common.put("ansible_ssh_common_args", "-F " + lab.hosts().directory().sshConfig());
-        lab.cluster()
-                .flatMap(LabCluster::pki)
-                .ifPresent(pki -> {
-                    common.put("etcd_client_cacert", pki.ca().toString());
-                    common.put("etcd_client_cert", pki.client().toString());
-                    common.put("etcd_client_key", pki.clientKey().toString());
-                });
+        lab.cluster().flatMap(LabCluster::pki).ifPresent(pki -> {
+            common.put("etcd_client_cacert", pki.ca().toString());
+            common.put("etcd_client_cert", pki.client().toString());
+            common.put("etcd_client_key", pki.clientKey().toString());
+        });
 
         next.ifPresent(archive -> common.put("etcd_archive", archive.toString()));
 
@@ -87,8 +81,7 @@ final class InventoryFile {
         return "# The lab "
                 + lab.name()
                 + ", written by rappel lab up; gone with rappel lab down.\n"
-                + new Yaml(options)
-                        .dump(Map.of(lab.cluster().isPresent() ? "etcd" : "hosts", group));
+                + new Yaml(options).dump(Map.of(lab.cluster().isPresent() ? "etcd" : "hosts", group));
     }
 
     private static void add(Map<String, Map<String, Object>> hosts, MemberVariables member) {

@@ -21,24 +21,23 @@ public sealed interface LabFault {
     record OnEtcd(EtcdFault fault) implements LabFault {}
 
     /** All fault names, each with a placeholder for its value if it takes one. */
-    List<String> NAMES =
-            List.of(
-                    "pause",
-                    "kill",
-                    "reboot",
-                    "cut",
-                    "cut-peers",
-                    "cut-clients",
-                    "cut-ports PORT,…",
-                    "fill PATH",
-                    "stop-sshd",
-                    "refuse-ssh",
-                    "slow-network DELAY",
-                    "narrow-network BYTES",
-                    "slow-disk BYTES",
-                    EtcdFault.BROKEN_BINARY.word(),
-                    EtcdFault.KILLED.word(),
-                    EtcdFault.FROZEN.word());
+    List<String> NAMES = List.of(
+            "pause",
+            "kill",
+            "reboot",
+            "cut",
+            "cut-peers",
+            "cut-clients",
+            "cut-ports PORT,…",
+            "fill PATH",
+            "stop-sshd",
+            "refuse-ssh",
+            "slow-network DELAY",
+            "narrow-network BYTES",
+            "slow-disk BYTES",
+            EtcdFault.BROKEN_BINARY.word(),
+            EtcdFault.KILLED.word(),
+            EtcdFault.FROZEN.word());
 
     /** A comma-separated list of ports. */
     Pattern PORTS = Pattern.compile("[0-9]{1,5}(,[0-9]{1,5})*");
@@ -58,28 +57,14 @@ public sealed interface LabFault {
             case "cut" -> new OnHost(withoutValue(word, value, new HostFault.CutOff()));
             case "cut-peers" -> new OnHost(withoutValue(word, value, peers));
             case "cut-clients" -> new OnHost(withoutValue(word, value, clients));
-            case "cut-ports" ->
-                    new OnHost(
-                            new HostFault.CutPorts(ports(requiredValue(word, value, "2379,2380"))));
-            case "fill" ->
-                    new OnHost(
-                            new HostFault.FillDisk(requiredValue(word, value, "/var/lib/etcd"), 0));
-            case "stop-sshd" ->
-                    new OnHost(
-                            withoutValue(
-                                    word, value, new HostFault.BreakSshd(HostFault.Sshd.STOPPED)));
+            case "cut-ports" -> new OnHost(new HostFault.CutPorts(ports(requiredValue(word, value, "2379,2380"))));
+            case "fill" -> new OnHost(new HostFault.FillDisk(requiredValue(word, value, "/var/lib/etcd"), 0));
+            case "stop-sshd" -> new OnHost(withoutValue(word, value, new HostFault.BreakSshd(HostFault.Sshd.STOPPED)));
             case "refuse-ssh" ->
-                    new OnHost(
-                            withoutValue(
-                                    word, value, new HostFault.BreakSshd(HostFault.Sshd.REFUSING)));
-            case "slow-network" ->
-                    new OnHost(
-                            new HostFault.SlowNetwork(delay(requiredValue(word, value, "50ms"))));
-            case "narrow-network" ->
-                    new OnHost(
-                            new HostFault.NarrowNetwork(bytes(requiredValue(word, value, "1MB"))));
-            case "slow-disk" ->
-                    new OnHost(new HostFault.SlowDisk(bytes(requiredValue(word, value, "1MB"))));
+                new OnHost(withoutValue(word, value, new HostFault.BreakSshd(HostFault.Sshd.REFUSING)));
+            case "slow-network" -> new OnHost(new HostFault.SlowNetwork(delay(requiredValue(word, value, "50ms"))));
+            case "narrow-network" -> new OnHost(new HostFault.NarrowNetwork(bytes(requiredValue(word, value, "1MB"))));
+            case "slow-disk" -> new OnHost(new HostFault.SlowDisk(bytes(requiredValue(word, value, "1MB"))));
             default -> new OnEtcd(withoutValue(word, value, etcd(word)));
         };
     }
@@ -96,24 +81,20 @@ public sealed interface LabFault {
         return Stream.of(EtcdFault.values())
                 .filter(fault -> fault.word().equals(word))
                 .findFirst()
-                .orElseThrow(() ->
-                        Failure.of(Failure.Kind.USAGE, "unknown fault '" + word + "'")
-                                .help("use one of: " + String.join(", ", NAMES)));
+                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "unknown fault '" + word + "'")
+                        .help("use one of: " + String.join(", ", NAMES)));
     }
 
     private static <T> T withoutValue(String word, Optional<String> value, T fault) throws Failure {
         if (value.isPresent()) {
-            throw Failure.of(
-                    Failure.Kind.USAGE, "'" + word + "' takes no value, but got " + value.get());
+            throw Failure.of(Failure.Kind.USAGE, "'" + word + "' takes no value, but got " + value.get());
         }
         return fault;
     }
 
-    private static String requiredValue(String word, Optional<String> value, String example)
-            throws Failure {
-        return value.orElseThrow(() ->
-                Failure.of(Failure.Kind.USAGE, "'" + word + "' needs a value")
-                        .help("for example: " + word + " " + example));
+    private static String requiredValue(String word, Optional<String> value, String example) throws Failure {
+        return value.orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "'" + word + "' needs a value")
+                .help("for example: " + word + " " + example));
     }
 
     private static List<Integer> ports(String text) throws Failure {
@@ -134,7 +115,6 @@ public sealed interface LabFault {
     }
 
     private static Failure invalidValue(String text, String what, String example) {
-        return Failure.of(Failure.Kind.USAGE, "'" + text + "' is not " + what)
-                .help("for example: " + example);
+        return Failure.of(Failure.Kind.USAGE, "'" + text + "' is not " + what).help("for example: " + example);
     }
 }

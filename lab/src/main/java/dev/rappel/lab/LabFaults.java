@@ -30,8 +30,7 @@ public final class LabFaults {
     public void inject(String host, LabFault fault) throws Failure, InterruptedException {
         switch (fault) {
             case LabFault.OnHost(HostFault one) -> HostFaults.inject(lab.hosts().host(host), one);
-            case LabFault.OnEtcd(EtcdFault one) ->
-                    new EtcdFaults(lab.requireCluster()).inject(host, one);
+            case LabFault.OnEtcd(EtcdFault one) -> new EtcdFaults(lab.requireCluster()).inject(host, one);
         }
     }
 
@@ -40,7 +39,7 @@ public final class LabFaults {
         switch (fault) {
             case LabFault.OnHost(HostFault one) -> HostFaults.undo(lab.hosts().host(host), one);
             case LabFault.OnEtcd(EtcdFault one) ->
-                    new EtcdFaults(lab.requireCluster()).undo(host, one, RECOVERY_TIMEOUT);
+                new EtcdFaults(lab.requireCluster()).undo(host, one, RECOVERY_TIMEOUT);
         }
     }
 
@@ -58,11 +57,9 @@ public final class LabFaults {
      */
     public Map<String, List<LabFault>> active() throws Failure, InterruptedException {
         List<LabHost> hosts = lab.hosts().all();
-        List<List<LabFault>> found =
-                Parallel.untilFailure(
-                        hosts.stream()
-                                .<Parallel.Piece<List<LabFault>>>map(host -> () -> activeOn(host))
-                                .toList());
+        List<List<LabFault>> found = Parallel.untilFailure(hosts.stream()
+                .<Parallel.Piece<List<LabFault>>>map(host -> () -> activeOn(host))
+                .toList());
         Map<String, List<LabFault>> active = new LinkedHashMap<>();
         for (int i = 0; i < hosts.size(); i++) {
             if (!found.get(i).isEmpty()) {
@@ -78,15 +75,11 @@ public final class LabFaults {
         for (HostFault fault : HostFaults.active(host)) {
             faults.add(new LabFault.OnHost(fault));
             // A paused or stopped host cannot be checked for other faults.
-            inspectable =
-                    inspectable
-                            && !(fault instanceof HostFault.Pause)
-                            && !(fault instanceof HostFault.Kill);
+            inspectable = inspectable && !(fault instanceof HostFault.Pause) && !(fault instanceof HostFault.Kill);
         }
-        boolean member =
-                lab.cluster().stream()
-                        .flatMap(cluster -> cluster.members().stream())
-                        .anyMatch(m -> m.name().equals(host.name()));
+        boolean member = lab.cluster().stream()
+                .flatMap(cluster -> cluster.members().stream())
+                .anyMatch(m -> m.name().equals(host.name()));
         if (inspectable && member) {
             new EtcdFaults(lab.requireCluster())
                     .active(host.name())

@@ -32,8 +32,7 @@ public final class LabLifecycle {
      *
      * @throws Failure if startup fails or a lab with this name already exists
      */
-    public RunningLab up(LabSpec spec, ProgressListener progress)
-            throws Failure, InterruptedException {
+    public RunningLab up(LabSpec spec, ProgressListener progress) throws Failure, InterruptedException {
         DockerCli docker = DockerCli.ready(cache, progress);
         return new LabStartup(docker, cache, releases, spec, progress).run();
     }
@@ -45,8 +44,7 @@ public final class LabLifecycle {
      */
     public RunningLab open(String name) throws Failure, InterruptedException {
         Optional<DockerCli> docker = docker(name);
-        Optional<LabHosts> hosts =
-                docker.isPresent() ? LabHosts.of(docker.get(), cache, name) : Optional.empty();
+        Optional<LabHosts> hosts = docker.isPresent() ? LabHosts.of(docker.get(), cache, name) : Optional.empty();
         if (hosts.isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "there is no lab named " + name)
                     .help(others(docker).orElse("rappel lab up --name " + name));
@@ -79,14 +77,14 @@ public final class LabLifecycle {
      * Stops the lab's load clients and removes the lab, even if only partially created. Also stops
      * Docker if a lab started it and nothing else uses it.
      */
-    public Removed down(String name, ProgressListener progress)
-            throws Failure, InterruptedException {
+    public Removed down(String name, ProgressListener progress) throws Failure, InterruptedException {
         Optional<DockerCli> docker = docker(name);
         if (docker.isEmpty()) {
             return new Removed(0, List.of());
         }
         List<LabClientProcess> clients = LabClientProcess.of(docker.get(), name);
-        for (LabClientProcess load : clients.stream().filter(LabClientProcess::isLoad).toList()) {
+        for (LabClientProcess load :
+                clients.stream().filter(LabClientProcess::isLoad).toList()) {
             try (var step = progress.start("stopping the load on lab " + name)) {
                 load.stop();
                 step.done();
@@ -95,7 +93,8 @@ public final class LabLifecycle {
         int hosts = LabHosts.down(docker.get(), cache, name, progress);
         docker.get().stopIfOurs(progress);
         return new Removed(
-                hosts, clients.stream().filter(client -> client.process().isAlive()).toList());
+                hosts,
+                clients.stream().filter(client -> client.process().isAlive()).toList());
     }
 
     /**
@@ -108,11 +107,8 @@ public final class LabLifecycle {
                 : DockerCli.ifRunning(cache);
     }
 
-    private static Optional<String> others(Optional<DockerCli> docker)
-            throws Failure, InterruptedException {
+    private static Optional<String> others(Optional<DockerCli> docker) throws Failure, InterruptedException {
         List<String> names = docker.isPresent() ? LabHosts.labs(docker.get()) : List.of();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of("running labs: " + String.join(", ", names));
+        return names.isEmpty() ? Optional.empty() : Optional.of("running labs: " + String.join(", ", names));
     }
 }

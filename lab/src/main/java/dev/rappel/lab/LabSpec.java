@@ -18,11 +18,7 @@ import java.util.stream.IntStream;
  * @param next a second release to fetch for a version change; its path is written to the inventory
  */
 public record LabSpec(
-        String name,
-        int hosts,
-        HostOptions options,
-        Optional<ClusterSpec> cluster,
-        Optional<EtcdVersion> next) {
+        String name, int hosts, HostOptions options, Optional<ClusterSpec> cluster, Optional<EtcdVersion> next) {
     /** The lab name used when none is given. */
     public static final String DEFAULT_NAME = "default";
 

@@ -25,12 +25,7 @@ final class LabStartup {
     private volatile boolean booted;
     private volatile Optional<Path> next = Optional.empty();
 
-    LabStartup(
-            DockerCli docker,
-            CacheDirectory cache,
-            ReleaseStore releases,
-            LabSpec spec,
-            ProgressListener progress) {
+    LabStartup(DockerCli docker, CacheDirectory cache, ReleaseStore releases, LabSpec spec, ProgressListener progress) {
         this.docker = docker;
         this.cache = cache;
         this.releases = releases;
@@ -41,10 +36,9 @@ final class LabStartup {
     RunningLab run() throws Failure, InterruptedException {
         boolean succeeded = false;
         try {
-            RunningLab lab =
-                    spec.cluster().isPresent()
-                            ? withCluster(spec.cluster().get())
-                            : new RunningLab(spec.name(), boot(), Optional.empty());
+            RunningLab lab = spec.cluster().isPresent()
+                    ? withCluster(spec.cluster().get())
+                    : new RunningLab(spec.name(), boot(), Optional.empty());
             new InventoryFile(lab, next).write();
             succeeded = true;
             return lab;
@@ -64,31 +58,23 @@ final class LabStartup {
     private RunningLab withCluster(ClusterSpec cluster) throws Failure, InterruptedException {
         // Run in parallel: on a new machine, building etcd and building the image take half a
         // minute each.
-        Parallel.Piece<Object> release =
-                () -> releases.get(cluster.version(), ReleaseArch.current(), progress);
+        Parallel.Piece<Object> release = () -> releases.get(cluster.version(), ReleaseArch.current(), progress);
         Parallel.Piece<Object> hosts = this::boot;
-        Parallel.Piece<Object> nextRelease =
-                () -> {
-                    if (spec.next().isPresent()) {
-                        next =
-                                Optional.of(
-                                        releases.get(
-                                                        spec.next().get(),
-                                                        ReleaseArch.current(),
-                                                        progress)
-                                                .archive());
-                    }
-                    return next;
-                };
+        Parallel.Piece<Object> nextRelease = () -> {
+            if (spec.next().isPresent()) {
+                next = Optional.of(releases.get(spec.next().get(), ReleaseArch.current(), progress)
+                        .archive());
+            }
+            return next;
+        };
         List<Object> results = Parallel.untilFailure(List.of(release, hosts, nextRelease));
         LabHosts ready = (LabHosts) results.get(1);
-        LabCluster running =
-                LabCluster.start(
-                        cluster,
-                        ready.targets(),
-                        (Release) results.get(0),
-                        ready.directory().path(),
-                        progress);
+        LabCluster running = LabCluster.start(
+                cluster,
+                ready.targets(),
+                (Release) results.get(0),
+                ready.directory().path(),
+                progress);
         return new RunningLab(spec.name(), ready, Optional.of(running));
     }
 

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 final class LabFaultTest {
     @Test
     void a_word_means_a_fault_of_the_host_or_of_etcd() throws Exception {
-        assertThat(LabFault.of("pause", Optional.empty()))
-                .isEqualTo(new LabFault.OnHost(new HostFault.Pause()));
+        assertThat(LabFault.of("pause", Optional.empty())).isEqualTo(new LabFault.OnHost(new HostFault.Pause()));
         assertThat(LabFault.of("cut-peers", Optional.empty()))
                 .isEqualTo(new LabFault.OnHost(new HostFault.CutPorts(List.of(2380))));
         assertThat(LabFault.of("broken-binary", Optional.empty()))
@@ -47,12 +46,9 @@ final class LabFaultTest {
 
     @Test
     void a_wrong_missing_or_needless_value_is_a_usage_error_with_an_example() {
-        assertThat(refused("slow-network", Optional.empty()).help())
-                .isEqualTo("for example: slow-network 50ms");
-        assertThat(refused("slow-network", Optional.of("soon")).help())
-                .isEqualTo("for example: 50ms");
-        assertThat(refused("cut-ports", Optional.of("etcd")).help())
-                .isEqualTo("for example: 2379,2380");
+        assertThat(refused("slow-network", Optional.empty()).help()).isEqualTo("for example: slow-network 50ms");
+        assertThat(refused("slow-network", Optional.of("soon")).help()).isEqualTo("for example: 50ms");
+        assertThat(refused("cut-ports", Optional.of("etcd")).help()).isEqualTo("for example: 2379,2380");
         assertThat(refused("pause", Optional.of("10s")).what()).contains("takes no value");
         assertThat(refused("explode", Optional.empty()).help()).contains("cut-peers");
     }

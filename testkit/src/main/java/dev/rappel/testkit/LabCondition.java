@@ -20,28 +20,22 @@ final class LabCondition implements ExecutionCondition {
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         ConditionEvaluationResult result =
-                evaluate(
-                        new UnixSystem().getUid() == 0,
-                        LabCondition::isOnPath,
-                        Boolean.getBoolean("lab.required"));
+                evaluate(new UnixSystem().getUid() == 0, LabCondition::isOnPath, Boolean.getBoolean("lab.required"));
         if (result.isDisabled() && !REPORTED.getAndSet(true)) {
             result.getReason().ifPresent(System.out::println);
         }
         return result;
     }
 
-    static ConditionEvaluationResult evaluate(
-            boolean root, Predicate<String> installed, boolean required) {
+    static ConditionEvaluationResult evaluate(boolean root, Predicate<String> installed, boolean required) {
         Optional<String> missing = missing(root, installed);
         if (missing.isEmpty()) {
             return ConditionEvaluationResult.enabled("a lab can be started");
         }
         if (required) {
-            throw new ExtensionConfigurationException(
-                    "Lab tests are required, but they need " + missing.get());
+            throw new ExtensionConfigurationException("Lab tests are required, but they need " + missing.get());
         }
-        return ConditionEvaluationResult.disabled(
-                "Lab tests are skipped: they need " + missing.get());
+        return ConditionEvaluationResult.disabled("Lab tests are skipped: they need " + missing.get());
     }
 
     private static Optional<String> missing(boolean root, Predicate<String> installed) {

@@ -54,9 +54,8 @@ public class LocalHost implements HostAccess {
     @Override
     public ScriptResult run(Script script) throws InterruptedException {
         scripts.add(script);
-        String text =
-                notes.map(n -> script.text().replace("/var/lib/rappel", n.toString()))
-                        .orElse(script.text());
+        String text = notes.map(n -> script.text().replace("/var/lib/rappel", n.toString()))
+                .orElse(script.text());
         List<String> command = new ArrayList<>(List.of("sh", "-c", text, "sh"));
         script.parameters().forEach(p -> command.add(open(p)));
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -76,8 +75,7 @@ public class LocalHost implements HostAccess {
             }
             String errors = Files.readString(err, StandardCharsets.UTF_8);
             Files.delete(err);
-            return new ScriptResult(
-                    process.exitValue(), new String(out, StandardCharsets.UTF_8), errors);
+            return new ScriptResult(process.exitValue(), new String(out, StandardCharsets.UTF_8), errors);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -95,9 +93,8 @@ public class LocalHost implements HostAccess {
         try {
             switch (upload.content()) {
                 case FileContent.Local(Path file, var _, var _) ->
-                        Files.copy(file, part, StandardCopyOption.REPLACE_EXISTING);
-                case FileContent.Inline(Value text, var _, var _) ->
-                        Files.writeString(part, open(text));
+                    Files.copy(file, part, StandardCopyOption.REPLACE_EXISTING);
+                case FileContent.Inline(Value text, var _, var _) -> Files.writeString(part, open(text));
             }
             if (upload.owner().isPresent()) {
                 run(call("chown -- \"$1\" \"$2\"", upload.owner().get(), part.toString()));
@@ -116,9 +113,7 @@ public class LocalHost implements HostAccess {
     @Override
     public Optional<byte[]> read(String path, long limit) {
         try {
-            return Files.exists(Path.of(path))
-                    ? Optional.of(Files.readAllBytes(Path.of(path)))
-                    : Optional.empty();
+            return Files.exists(Path.of(path)) ? Optional.of(Files.readAllBytes(Path.of(path))) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -135,10 +130,7 @@ public class LocalHost implements HostAccess {
             return SocketChannel.open(new InetSocketAddress(address, port));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot connect to port " + port)
-                    .reason(
-                            e instanceof ConnectException
-                                    ? PortReason.CONNECTION_REFUSED
-                                    : Failure.Reason.UNKNOWN)
+                    .reason(e instanceof ConnectException ? PortReason.CONNECTION_REFUSED : Failure.Reason.UNKNOWN)
                     .why(String.valueOf(e.getMessage()));
         }
     }

@@ -20,26 +20,22 @@ public final class Rounds {
     /** The result of a round. */
     public record Round<S>(List<Act> acts, Undo undo, S after, Value.MapValue result) {}
 
-    public static <A extends Record, S> S observe(
-            HostAccess host, Module<A, S> module, ModuleCall<A> call)
+    public static <A extends Record, S> S observe(HostAccess host, Module<A, S> module, ModuleCall<A> call)
             throws Failure, InterruptedException {
         return switch (module.observe(call)) {
-            case ObservationMethod.Scripted<S>(var script, var reader) ->
-                    reader.read(host.run(script));
+            case ObservationMethod.Scripted<S>(var script, var reader) -> reader.read(host.run(script));
             case ObservationMethod.Direct<S>(var look) -> look.at(host);
             case ObservationMethod.Known<S>(S state) -> state;
         };
     }
 
-    public static <A extends Record, S> Change<S> diff(
-            HostAccess host, Module<A, S> module, ModuleCall<A> call)
+    public static <A extends Record, S> Change<S> diff(HostAccess host, Module<A, S> module, ModuleCall<A> call)
             throws Failure, InterruptedException {
         return module.diff(observe(host, module, call), call);
     }
 
     /** Observes, acts, and insists that nothing is left to do. */
-    public static <A extends Record, S> Round<S> run(
-            HostAccess host, Module<A, S> module, ModuleCall<A> call)
+    public static <A extends Record, S> Round<S> run(HostAccess host, Module<A, S> module, ModuleCall<A> call)
             throws Failure, InterruptedException {
         S before = observe(host, module, call);
         Change<S> change = module.diff(before, call);

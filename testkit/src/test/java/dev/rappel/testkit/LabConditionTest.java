@@ -8,8 +8,10 @@ import org.junit.jupiter.api.Test;
 final class LabConditionTest {
     @Test
     void root_needs_docker_or_a_way_to_install_it() {
-        assertThat(LabCondition.evaluate(true, "docker"::equals, true).isDisabled()).isFalse();
-        assertThat(LabCondition.evaluate(true, "apt-get"::equals, true).isDisabled()).isFalse();
+        assertThat(LabCondition.evaluate(true, "docker"::equals, true).isDisabled())
+                .isFalse();
+        assertThat(LabCondition.evaluate(true, "apt-get"::equals, true).isDisabled())
+                .isFalse();
         assertThat(LabCondition.evaluate(true, _ -> false, false).getReason())
                 .get()
                 .asString()
@@ -19,7 +21,6 @@ final class LabConditionTest {
     @Test
     void another_user_is_skipped_unless_labs_are_required() {
         assertThat(LabCondition.evaluate(false, _ -> true, false).isDisabled()).isTrue();
-        assertThatThrownBy(() -> LabCondition.evaluate(false, _ -> true, true))
-                .hasMessageContaining("root");
+        assertThatThrownBy(() -> LabCondition.evaluate(false, _ -> true, true)).hasMessageContaining("root");
     }
 }

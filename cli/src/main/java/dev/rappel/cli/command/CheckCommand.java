@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:no errors", "64:usage error", "65:errors found"})
 public final class CheckCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "FILE",
@@ -50,7 +51,8 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Files to check, or names of shipped playbooks.")
     private List<Path> files = List.of();
 
-    @Mixin private PlaybookOptions options = new PlaybookOptions();
+    @Mixin
+    private PlaybookOptions options = new PlaybookOptions();
 
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
@@ -60,13 +62,11 @@ public final class CheckCommand implements Callable<Integer> {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
         if (!loaded.problems().hasErrors()) {
             // Only a warning: the run may happen on another machine that has the files.
-            loaded.request()
-                    .inventory()
-                    .ifPresent(i -> {
-                        MissingLocalFileCheck.missing(loaded.playbooks(), i)
-                                .forEach(d -> loaded.problems().add(d.asWarning()));
-                        checkOffline(loaded, i);
-                    });
+            loaded.request().inventory().ifPresent(i -> {
+                MissingLocalFileCheck.missing(loaded.playbooks(), i)
+                        .forEach(d -> loaded.problems().add(d.asWarning()));
+                checkOffline(loaded, i);
+            });
         }
         return show(
                 loaded.problems(),
@@ -80,8 +80,7 @@ public final class CheckCommand implements Callable<Integer> {
         DelegatedHosts _ = DelegatedHosts.of(loaded.playbooks(), inventory, loaded.problems());
         KnownSecrets secrets = new KnownSecrets();
         CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
-        OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory, secrets)
-                .forEach(loaded.problems()::add);
+        OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory, secrets).forEach(loaded.problems()::add);
     }
 
     private int show(
@@ -103,29 +102,24 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private String summary(
-            SequencedMap<Path, DocumentKind> kinds,
-            List<Playbook> playbooks,
-            Optional<Inventory> inventory) {
+            SequencedMap<Path, DocumentKind> kinds, List<Playbook> playbooks, Optional<Inventory> inventory) {
         List<String> parts = new ArrayList<>();
         if (!playbooks.isEmpty()) {
             parts.add(count(playbooks.stream().mapToInt(p -> p.plays().size()).sum(), "play"));
             parts.add(count(playbooks.stream().mapToInt(Playbook::taskCount).sum(), "task"));
         }
-        inventory.ifPresent(i ->
-                parts.add(
-                        playbooks.isEmpty()
-                                ? count(i.hosts().size(), "host")
-                                : count(
-                                        (int)
-                                                playbooks.stream()
-                                                        .flatMap(p -> p.plays().stream())
-                                                        .map(Play::hosts)
-                                                        .flatMap(List::stream)
-                                                        .distinct()
-                                                        .count(),
-                                        "host")));
-        boolean obvious =
-                kinds.size() == 1 && kinds.firstEntry().getValue() == DocumentKind.PLAYBOOK;
+        inventory.ifPresent(i -> parts.add(
+                playbooks.isEmpty()
+                        ? count(i.hosts().size(), "host")
+                        : count(
+                                (int) playbooks.stream()
+                                        .flatMap(p -> p.plays().stream())
+                                        .map(Play::hosts)
+                                        .flatMap(List::stream)
+                                        .distinct()
+                                        .count(),
+                                "host")));
+        boolean obvious = kinds.size() == 1 && kinds.firstEntry().getValue() == DocumentKind.PLAYBOOK;
         if (!obvious) {
             kinds.forEach((file, kind) -> parts.add(file + " read as " + kind));
         }

@@ -50,43 +50,32 @@ import picocli.CommandLine.Spec;
 public final class FactsCommand implements Callable<Integer> {
     private static final String MODULE = "facts";
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(
-            paramLabel = "PATTERN",
-            arity = "1..*",
-            description = "Hosts to query: host names, groups or all.")
+    @Parameters(paramLabel = "PATTERN", arity = "1..*", description = "Hosts to query: host names, groups or all.")
     private List<String> patterns = List.of();
 
-    @Mixin private InventoryOptions hosts = new InventoryOptions();
+    @Mixin
+    private InventoryOptions hosts = new InventoryOptions();
 
-    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
+    @Mixin
+    private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        CommandOutput output =
-                new CommandOutput(
-                        spec.commandLine().getOut(),
-                        spec.commandLine().getErr(),
-                        connectionOptions.json(),
-                        new KnownSecrets());
+        CommandOutput output = new CommandOutput(
+                spec.commandLine().getOut(), spec.commandLine().getErr(), connectionOptions.json(), new KnownSecrets());
         return output.reportingFailures(() -> call(output));
     }
 
     private int call(CommandOutput output) throws Failure, InterruptedException {
         // Plans a one-task playbook, so the output is exactly what a playbook would see.
-        SourceText playbook =
-                new SourceText(
-                        "rappel facts",
-                        "- hosts: "
-                                + TextNode.valueOf(String.join(",", patterns))
-                                + "\n  tasks:\n    - "
-                                + MODULE
-                                + ": {}\n");
-        LoadedPlaybooks loaded =
-                LoadedPlaybooks.of(playbook, Path.of("facts.yml"), PlaybookOptions.of(hosts));
-        try (PlanCreation planning =
-                new PlanCreation(output, connectionOptions, connectionOptions.become())) {
+        SourceText playbook = new SourceText(
+                "rappel facts",
+                "- hosts: " + TextNode.valueOf(String.join(",", patterns)) + "\n  tasks:\n    - " + MODULE + ": {}\n");
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(playbook, Path.of("facts.yml"), PlaybookOptions.of(hosts));
+        try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.planReachable(
                     loaded, PlaybookOptions.of(hosts).toRequest(List.of(), false))) {
                 case PlanCreation.Result.Failed(ExitCode code) -> code.number();
@@ -98,8 +87,7 @@ public final class FactsCommand implements Callable<Integer> {
                     if (!blocked.isEmpty()) {
                         output.unreachable(blocked, made.session().hosts().size(), false);
                     }
-                    yield (made.coversAllHosts() && blocked.isEmpty() ? ExitCode.DONE : ExitCode.UNREACHABLE)
-                            .number();
+                    yield (made.coversAllHosts() && blocked.isEmpty() ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
                 }
             };
         }
@@ -114,24 +102,21 @@ public final class FactsCommand implements Callable<Integer> {
         plan.plays().stream()
                 .flatMap(play -> play.tasks().stream())
                 .flatMap(task -> task.outlooks().stream())
-                .forEach(on ->
-                        on.turns().stream()
-                                .flatMap(outcome -> blocked(on.host(), outcome).stream())
-                                .forEach(why -> all.put(on.host(), why)));
+                .forEach(on -> on.turns().stream()
+                        .flatMap(outcome -> blocked(on.host(), outcome).stream())
+                        .forEach(why -> all.put(on.host(), why)));
         return all;
     }
 
     private static Optional<Failure> blocked(String host, PlannedOutcome outcome) {
         return outcome instanceof PlannedOutcome.Blocked(var what, var why, var help)
-                ? Optional.of(
-                        Failure.of(Failure.Kind.UNREACHABLE, host + ": " + what)
-                                .why(why)
-                                .help(help))
+                ? Optional.of(Failure.of(Failure.Kind.UNREACHABLE, host + ": " + what)
+                        .why(why)
+                        .help(help))
                 : Optional.empty();
     }
 
-    private static SequencedMap<String, Value> facts(
-            String host, LearnedValues learnedValues, LoadedPlaybooks loaded) {
+    private static SequencedMap<String, Value> facts(String host, LearnedValues learnedValues, LoadedPlaybooks loaded) {
         SequencedMap<String, Value> facts = new LinkedHashMap<>();
         NameBindings bindings = learnedValues.bindings(host);
         loaded.request().modules().find(MODULE).stream()
@@ -158,15 +143,13 @@ public final class FactsCommand implements Callable<Integer> {
         int width = facts.keySet().stream().mapToInt(String::length).max().orElse(0);
         List<String> lines = new ArrayList<>();
         lines.add(style.line(host));
-        facts.forEach((name, value) ->
-                lines.add(
-                        "  "
-                                + name
-                                + " ".repeat(width - name.length() + 2)
-                                + style.line(
-                                        value instanceof Value.Scalar scalar
-                                                ? scalar.written()
-                                                : json.write(value).toString())));
+        facts.forEach((name, value) -> lines.add("  "
+                + name
+                + " ".repeat(width - name.length() + 2)
+                + style.line(
+                        value instanceof Value.Scalar scalar
+                                ? scalar.written()
+                                : json.write(value).toString())));
         output.text(lines);
     }
 }

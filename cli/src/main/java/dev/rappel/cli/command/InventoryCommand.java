@@ -35,14 +35,16 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:success", "64:usage error", "65:invalid inventory or pattern"})
 public final class InventoryCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = {"-i", "--inventory"},
             required = true,
             paramLabel = "INVENTORY",
             description =
-                    "Inventory file, directory or comma-separated host list. Repeatable: later inventories are merged into earlier ones, and their variables take precedence.")
+                    "Inventory file, directory or comma-separated host list. Repeatable: later inventories are merged"
+                            + " into earlier ones, and their variables take precedence.")
     private List<String> sources = List.of();
 
     @Option(
@@ -76,10 +78,7 @@ public final class InventoryCommand implements Callable<Integer> {
                 description = "Print the groups and hosts under GROUP (default: all) as a tree.")
         private @Nullable String graph;
 
-        @Option(
-                names = "--host",
-                paramLabel = "NAME",
-                description = "Print the variables of one host as JSON.")
+        @Option(names = "--host", paramLabel = "NAME", description = "Print the variables of one host as JSON.")
         private @Nullable String host;
 
         @Option(
@@ -96,16 +95,14 @@ public final class InventoryCommand implements Callable<Integer> {
         }
         if (playbookDirectory != null && !Files.isDirectory(playbookDirectory)) {
             throw new ParameterException(
-                    spec.commandLine(),
-                    "--playbook-dir: no such directory `" + playbookDirectory + "`");
+                    spec.commandLine(), "--playbook-dir: no such directory `" + playbookDirectory + "`");
         }
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(sources, problems);
         if (playbookDirectory != null) {
             inventory = inventory.besidePlaybook(playbookDirectory, problems);
         }
-        Optional<HostLimit> hostLimit =
-                limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
+        Optional<HostLimit> hostLimit = limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
         Collection<Host> hosts = hosts(inventory, hostLimit, problems);
         DiagnosticsView.print(problems, spec.commandLine().getErr());
         if (problems.hasErrors()) {
@@ -116,8 +113,7 @@ public final class InventoryCommand implements Callable<Integer> {
     }
 
     /** Selects hosts. An invalid inventory selects none, to avoid follow-on errors. */
-    private Collection<Host> hosts(
-            Inventory inventory, Optional<HostLimit> hostLimit, DiagnosticCollector problems) {
+    private Collection<Host> hosts(Inventory inventory, Optional<HostLimit> hostLimit, DiagnosticCollector problems) {
         if (problems.hasErrors()) {
             return List.of();
         }
@@ -125,9 +121,7 @@ public final class InventoryCommand implements Callable<Integer> {
             return HostPattern.all().select(inventory, problems);
         }
         Optional<HostPattern> pattern =
-                view.pattern == null
-                        ? Optional.of(HostPattern.all())
-                        : HostPattern.parse(view.pattern, problems);
+                view.pattern == null ? Optional.of(HostPattern.all()) : HostPattern.parse(view.pattern, problems);
         if (pattern.isEmpty()) {
             return List.of();
         }
@@ -144,7 +138,9 @@ public final class InventoryCommand implements Callable<Integer> {
             Optional<Host> host = inventory.host(view.host);
             if (host.isEmpty()) {
                 throw unknown(
-                        "host", view.host, inventory.hosts().stream().map(Host::name).toList());
+                        "host",
+                        view.host,
+                        inventory.hosts().stream().map(Host::name).toList());
             }
             out.println(inventoryView.host(host.get()));
         } else if (view.graph != null) {

@@ -27,9 +27,7 @@ final class ModulePage {
     void list(Collection<ModuleSpec<?>> specs) {
         int longest = specs.stream().mapToInt(s -> s.name().length()).max().orElse(0);
         for (ModuleSpec<?> spec : specs) {
-            printWrapped(
-                    spec.name() + " ".repeat(longest - spec.name().length() + 2),
-                    summary(spec.doc()));
+            printWrapped(spec.name() + " ".repeat(longest - spec.name().length() + 2), summary(spec.doc()));
         }
     }
 
@@ -41,16 +39,14 @@ final class ModulePage {
             printHeading("Arguments");
             spec.arguments().forEach(a -> argument(spec, a));
         }
-        spec.anyName()
-                .ifPresent(_ -> {
-                    out.println();
-                    printWrapped("  ", "Any other argument defines a value that the task sets.");
-                });
+        spec.anyName().ifPresent(_ -> {
+            out.println();
+            printWrapped("  ", "Any other argument defines a value that the task sets.");
+        });
         for (ExclusiveArguments choice : spec.choices()) {
             out.println();
             String names = String.join(", ", choice.names());
-            printWrapped(
-                    "  ", (choice.required() ? "Exactly" : "At most") + " one of: " + names + ".");
+            printWrapped("  ", (choice.required() ? "Exactly" : "At most") + " one of: " + names + ".");
         }
         facts("Result, with `register`", all(spec));
         facts("Facts", spec.facts());
@@ -86,9 +82,7 @@ final class ModulePage {
         }
         printWrapped("  " + argument.name() + "  ", String.join("; ", kind));
         printWrapped("      ", argument.doc());
-        argument.variable()
-                .ifPresent(
-                        v -> printWrapped("      ", "Defaults to the variable " + v + ", if set."));
+        argument.variable().ifPresent(v -> printWrapped("      ", "Defaults to the variable " + v + ", if set."));
         argument.example().ifPresent(e -> printWrapped("      ", "Example: " + e));
     }
 

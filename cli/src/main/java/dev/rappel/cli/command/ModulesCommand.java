@@ -26,12 +26,10 @@ import picocli.CommandLine.Spec;
 public final class ModulesCommand implements Callable<Integer> {
     private static final int WIDTH = 100;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(
-            paramLabel = "NAME",
-            arity = "0..*",
-            description = "Modules to describe (default: list all modules).")
+    @Parameters(paramLabel = "NAME", arity = "0..*", description = "Modules to describe (default: list all modules).")
     private List<String> names = List.of();
 
     @Override
@@ -51,10 +49,7 @@ public final class ModulesCommand implements Callable<Integer> {
 
     private static ModuleSpec<?> find(Modules modules, String name) throws Failure {
         return modules.find(name)
-                .orElseThrow(() ->
-                        Failure.of(Failure.Kind.USAGE, "unknown module \"" + name + "\"")
-                                .help(
-                                        DidYouMean.question(name, modules.names())
-                                                .orElse("list them with rappel modules")));
+                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "unknown module \"" + name + "\"")
+                        .help(DidYouMean.question(name, modules.names()).orElse("list them with rappel modules")));
     }
 }

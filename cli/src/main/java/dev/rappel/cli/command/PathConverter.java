@@ -15,10 +15,9 @@ public final class PathConverter implements ITypeConverter<Path> {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TypeConversionException(
-                    "`"
-                            + text
-                            + "` contains characters that the current locale cannot encode; run with LC_ALL=C.UTF-8");
+            throw new TypeConversionException("`"
+                    + text
+                    + "` contains characters that the current locale cannot encode; run with LC_ALL=C.UTF-8");
         }
     }
 }

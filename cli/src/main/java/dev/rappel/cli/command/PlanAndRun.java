@@ -48,12 +48,8 @@ final class PlanAndRun {
         this.spec = spec;
         this.work = work;
         this.runOptions = runOptions;
-        this.output =
-                new CommandOutput(
-                        spec.commandLine().getOut(),
-                        spec.commandLine().getErr(),
-                        work.json(),
-                        new KnownSecrets());
+        this.output = new CommandOutput(
+                spec.commandLine().getOut(), spec.commandLine().getErr(), work.json(), new KnownSecrets());
     }
 
     /** The body of a command. */
@@ -96,8 +92,7 @@ final class PlanAndRun {
             Condition condition)
             throws Failure, InterruptedException {
         Duration reconnect = runOptions.reconnect();
-        try (PlanCreation planning =
-                new PlanCreation(output, work, work.become() || become, resumed)) {
+        try (PlanCreation planning = new PlanCreation(output, work, work.become() || become, resumed)) {
             return switch (planning.plan(playbooks, options)) {
                 case PlanCreation.Result.Failed(ExitCode code) -> code;
                 case PlanCreation.Result.Created made -> {
@@ -116,15 +111,10 @@ final class PlanAndRun {
         }
     }
 
-    private ExitCode run(PlanCreation.Result.Created made, Duration reconnect)
-            throws Failure, InterruptedException {
+    private ExitCode run(PlanCreation.Result.Created made, Duration reconnect) throws Failure, InterruptedException {
         Plan plan = made.plan();
         if (!output.json()) {
-            PlanText text =
-                    new PlanText(
-                            OutputCapabilities.out(secrets()),
-                            work.verbose(),
-                            ZoneId.systemDefault());
+            PlanText text = new PlanText(OutputCapabilities.out(secrets()), work.verbose(), ZoneId.systemDefault());
             output.text(text.lines(plan, made.took()));
             output.text(List.of(text.end(plan, Optional.empty())));
         }
@@ -139,15 +129,12 @@ final class PlanAndRun {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
                     .why("nothing was touched");
         }
-        Event.RunEnded ended =
-                new RunExecution(output, work.verbose(), interruption(), reconnect).run(made);
+        Event.RunEnded ended = new RunExecution(output, work.verbose(), interruption(), reconnect).run(made);
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
     }
 
     private SignalHandling interruption() {
-        return spec.root().userObject() instanceof SignalHandling.Source root
-                ? root.signals()
-                : SignalHandling.none();
+        return spec.root().userObject() instanceof SignalHandling.Source root ? root.signals() : SignalHandling.none();
     }
 
     private static boolean isNoOp(PlannedOutcome outcome) {
@@ -156,9 +143,7 @@ final class PlanAndRun {
 
     /** Asks for approval, unless the plan changes nothing. */
     private boolean isApproved(Plan plan) throws Failure, InterruptedException {
-        boolean harmless =
-                !plan.changes()
-                        && plan.outlooks().noneMatch(PlannedOutcome.Later.class::isInstance);
+        boolean harmless = !plan.changes() && plan.outlooks().noneMatch(PlannedOutcome.Later.class::isInstance);
         if (runOptions.yes() || harmless) {
             return true;
         }

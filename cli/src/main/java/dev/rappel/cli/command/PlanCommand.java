@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
             "65:invalid input file"
         })
 public final class PlanCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "PLAYBOOK",
@@ -54,15 +55,16 @@ public final class PlanCommand implements Callable<Integer> {
             description = "Playbook files, or names listed by `rappel playbooks`.")
     private List<Path> files = List.of();
 
-    @Mixin private PlaybookOptions options = new PlaybookOptions();
+    @Mixin
+    private PlaybookOptions options = new PlaybookOptions();
 
-    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
+    @Mixin
+    private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description =
-                    "File to save the plan to (default: plan-….json in the current directory).")
+            description = "File to save the plan to (default: plan-….json in the current directory).")
     private @Nullable Path out;
 
     @Option(names = "--no-save", description = "Do not save the plan.")
@@ -71,18 +73,15 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--detailed-exitcode",
             description =
-                    "Exit with 2 if there are changes or they can only be determined at run time, and with 0 if there are none.")
+                    "Exit with 2 if there are changes or they can only be determined at run time, and with 0 if there"
+                            + " are none.")
     private boolean detailed;
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         KnownSecrets secrets = new KnownSecrets();
-        CommandOutput output =
-                new CommandOutput(
-                        spec.commandLine().getOut(),
-                        spec.commandLine().getErr(),
-                        connectionOptions.json(),
-                        secrets);
+        CommandOutput output = new CommandOutput(
+                spec.commandLine().getOut(), spec.commandLine().getErr(), connectionOptions.json(), secrets);
         return output.reportingFailures(() -> call(output));
     }
 
@@ -91,14 +90,12 @@ public final class PlanCommand implements Callable<Integer> {
         Optional<SavedPlan> old = SavedPlan.among(files);
         if (old.isPresent()) {
             throw Failure.of(Failure.Kind.USAGE, old.get().file() + " is already a plan")
-                    .help(
-                            "rappel run "
-                                    + old.get().file()
-                                    + "; or plan again: rappel plan "
-                                    + old.get().plan().asked().quotedArguments());
+                    .help("rappel run "
+                            + old.get().file()
+                            + "; or plan again: rappel plan "
+                            + old.get().plan().asked().quotedArguments());
         }
-        try (PlanCreation planning =
-                new PlanCreation(output, connectionOptions, connectionOptions.become())) {
+        try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.plan(files, options)) {
                 case PlanCreation.Result.Failed(ExitCode code) -> code.number();
                 case PlanCreation.Result.Created made -> {
@@ -111,8 +108,7 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     private Optional<Path> save(Plan plan, KnownSecrets secrets) throws Failure {
-        boolean shouldSave =
-                out != null || plan.changes() || plan.blocked() || hasDeferredTasks(plan);
+        boolean shouldSave = out != null || plan.changes() || plan.blocked() || hasDeferredTasks(plan);
         if (noSave || !shouldSave) {
             return Optional.empty();
         }
@@ -131,11 +127,8 @@ public final class PlanCommand implements Callable<Integer> {
             output.line(new PlanJson(output.secrets()).write(made.plan()));
             return;
         }
-        PlanText text =
-                new PlanText(
-                        OutputCapabilities.out(output.secrets()),
-                        connectionOptions.verbose(),
-                        ZoneId.systemDefault());
+        PlanText text = new PlanText(
+                OutputCapabilities.out(output.secrets()), connectionOptions.verbose(), ZoneId.systemDefault());
         output.text(text.lines(made.plan(), made.took()));
         output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
     }
@@ -144,8 +137,6 @@ public final class PlanCommand implements Callable<Integer> {
         if (plan.blocked()) {
             return ExitCode.REFUSED;
         }
-        return detailed && (plan.changes() || hasDeferredTasks(plan))
-                ? ExitCode.CHANGES_PRESENT
-                : ExitCode.DONE;
+        return detailed && (plan.changes() || hasDeferredTasks(plan)) ? ExitCode.CHANGES_PRESENT : ExitCode.DONE;
     }
 }

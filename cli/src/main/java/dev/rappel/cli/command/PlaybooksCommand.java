@@ -32,19 +32,17 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Lists the shipped playbooks and examples.",
-            "Commands accept these playbooks by name: `rappel plan etcd-health -i INVENTORY`. A file of the same name in the current directory takes precedence."
+            "Commands accept these playbooks by name: `rappel plan etcd-health -i INVENTORY`. A file of the same name"
+                    + " in the current directory takes precedence."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            " 0:success",
-            " 4:the copy failed or would overwrite a file",
-            "64:unknown name"
-        })
+        exitCodeList = {" 0:success", " 4:the copy failed or would overwrite a file", "64:unknown name"})
 public final class PlaybooksCommand implements Callable<Integer> {
     private static final Pattern IMPORT =
             Pattern.compile("[\\s-]*(?:import_playbook|import_tasks|include_tasks): *(\\S+)");
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--copy",
@@ -72,31 +70,23 @@ public final class PlaybooksCommand implements Callable<Integer> {
     private static void list(List<ShippedFiles.Item> items, PrintWriter out) throws IOException {
         int longest = items.stream().mapToInt(i -> i.name().length()).max().orElse(0);
         for (ShippedFiles.Item item : items) {
-            out.println(
-                    "  "
-                            + item.name()
-                            + " ".repeat(longest - item.name().length() + 2)
-                            + item.summary());
+            out.println("  " + item.name() + " ".repeat(longest - item.name().length() + 2) + item.summary());
         }
     }
 
     private static ShippedFiles.Item find(ShippedFiles shipped, String name) throws Failure {
-        List<ShippedFiles.Item> all =
-                Stream.concat(shipped.playbooks().stream(), shipped.examples().stream()).toList();
+        List<ShippedFiles.Item> all = Stream.concat(shipped.playbooks().stream(), shipped.examples().stream())
+                .toList();
         return all.stream()
                 .filter(i -> i.name().equals(name) || i.path().endsWith(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        Failure.of(
-                                        Failure.Kind.USAGE,
-                                        "unknown playbook or example \"" + name + "\"")
-                                .help(
-                                        DidYouMean.question(
-                                                        name,
-                                                        all.stream()
-                                                                .map(ShippedFiles.Item::name)
-                                                                .toList())
-                                                .orElse("list them with rappel playbooks")));
+                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "unknown playbook or example \"" + name + "\"")
+                        .help(DidYouMean.question(
+                                        name,
+                                        all.stream()
+                                                .map(ShippedFiles.Item::name)
+                                                .toList())
+                                .orElse("list them with rappel playbooks")));
     }
 
     /**
@@ -109,17 +99,14 @@ public final class PlaybooksCommand implements Callable<Integer> {
         try {
             SequencedMap<Path, byte[]> copies = new LinkedHashMap<>();
             for (Path part : parts(item.path())) {
-                copies.put(
-                        directory.resolve(from.relativize(part).toString()),
-                        Files.readAllBytes(part));
+                copies.put(directory.resolve(from.relativize(part).toString()), Files.readAllBytes(part));
             }
             for (Map.Entry<Path, byte[]> copy : copies.entrySet()) {
                 Path to = copy.getKey();
                 if (Files.exists(to) && !Arrays.equals(Files.readAllBytes(to), copy.getValue())) {
                     throw Failure.of(
                                     Failure.Kind.REFUSED,
-                                    to
-                                            + " already exists with different content; nothing was copied")
+                                    to + " already exists with different content; nothing was copied")
                             .help("move the file, or run the command in another directory");
                 }
             }

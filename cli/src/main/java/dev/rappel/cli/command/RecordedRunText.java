@@ -28,26 +28,19 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     List<String> lines(RunHistory.Entry entry) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
-        lines.add(
-                style.paint(Ink.BOLD, "run")
-                        + "  "
-                        + style.line(run.name() + "   journal " + entry.journal()));
+        lines.add(style.paint(Ink.BOLD, "run") + "  " + style.line(run.name() + "   journal " + entry.journal()));
         lines.add("  " + style.line(run.plan().asked().line()));
-        lines.add(
-                "  "
-                        + style.line(
-                                "started "
-                                        + RecordedRun.time(run.began(), zone)
-                                        + " by "
-                                        + run.start().by()));
+        lines.add("  "
+                + style.line("started "
+                        + RecordedRun.time(run.began(), zone)
+                        + " by "
+                        + run.start().by()));
         if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
             lines.addAll(new RunSummaryText(style, Set.of()).hosts(run.hosts()));
             lines.add("");
             run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
-            lines.add(
-                    style.paint(Ink.BOLD, "Running.")
-                            + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
+            lines.add(style.paint(Ink.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
         } else {
             lines.addAll(new RunSummaryText(style, Set.of()).lines(run.summary(zone)));
         }
@@ -56,13 +49,12 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
 
     /** Formats the state of a run as one line. */
     String line(RecordedRun run) {
-        String state =
-                switch (run.state()) {
-                    case RecordedRun.State.Running() -> "running";
-                    case RecordedRun.State.Killed() -> "interrupted";
-                    case RecordedRun.State.Ended(Optional<Failure> failure) ->
-                            failure.map(Failure::what).orElse("done");
-                };
+        String state = switch (run.state()) {
+            case RecordedRun.State.Running() -> "running";
+            case RecordedRun.State.Killed() -> "interrupted";
+            case RecordedRun.State.Ended(Optional<Failure> failure) ->
+                failure.map(Failure::what).orElse("done");
+        };
         return style.line(run.name() + "  " + run.plan().asked().line() + ": " + state);
     }
 }

@@ -28,12 +28,10 @@ import picocli.CommandLine.Spec;
             "The report is built from the local journal; no host is contacted."
         })
 public final class ReportCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(
-            paramLabel = "RUN",
-            arity = "0..1",
-            description = "A run name, or its last three characters.")
+    @Parameters(paramLabel = "RUN", arity = "0..1", description = "A run name, or its last three characters.")
     private @Nullable String name;
 
     @Option(
@@ -52,9 +50,7 @@ public final class ReportCommand implements Callable<Integer> {
             if (!Files.exists(file)) {
                 // Owner-only, like the journal: the report contains diffs of configuration files.
                 Files.createFile(
-                        file,
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")));
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
             Path _ = Files.writeString(file, page);
         } catch (IOException e) {

@@ -28,11 +28,13 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Resumes the latest run if it did not finish, or the named run.",
-            "The hosts are observed again, and the remaining work is planned, shown and run after approval. Completed work is not repeated.",
+            "The hosts are observed again, and the remaining work is planned, shown and run after approval. Completed"
+                    + " work is not repeated.",
             "The exit codes are the same as for `rappel run`."
         })
 public final class ResumeCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "RUN",
@@ -43,13 +45,14 @@ public final class ResumeCommand implements Callable<Integer> {
     @Option(
             names = {"-e", "--extra-vars"},
             paramLabel = "NAME=VALUE|@FILE",
-            description =
-                    "Variables in addition to those of the original run. Secrets must be passed again.")
+            description = "Variables in addition to those of the original run. Secrets must be passed again.")
     private List<String> extra = List.of();
 
-    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
+    @Mixin
+    private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
-    @Mixin private RunOptions runOptions = new RunOptions();
+    @Mixin
+    private RunOptions runOptions = new RunOptions();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
@@ -58,13 +61,10 @@ public final class ResumeCommand implements Callable<Integer> {
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
         RunHistory runs = RunHistory.ofThisUser();
-        RunHistory.Entry previous =
-                (name == null ? runs.unfinished() : Optional.of(runs.named(name)))
-                        .orElseThrow(() ->
-                                Failure.of(Failure.Kind.REFUSED, "there is no run to resume")
-                                        .why("the latest run with changes has finished")
-                                        .help(
-                                                "to resume another run: rappel resume RUN (rappel status lists them)"));
+        RunHistory.Entry previous = (name == null ? runs.unfinished() : Optional.of(runs.named(name)))
+                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "there is no run to resume")
+                        .why("the latest run with changes has finished")
+                        .help("to resume another run: rappel resume RUN (rappel status lists them)"));
         if (previous.run().state() instanceof RecordedRun.State.Running) {
             throw Failure.of(Failure.Kind.LOCKED, previous.run().name() + " is still running")
                     .why("it was started by " + previous.run().start().by())
@@ -72,17 +72,15 @@ public final class ResumeCommand implements Callable<Integer> {
         }
         if (!connectionOptions.json()) {
             run.output()
-                    .text(
-                            List.of(
-                                    "resuming "
-                                            + RecordedRunText.forStandardOutput(run.secrets())
-                                                    .line(previous.run()),
-                                    ""));
+                    .text(List.of(
+                            "resuming "
+                                    + RecordedRunText.forStandardOutput(run.secrets())
+                                            .line(previous.run()),
+                            ""));
         }
         run.suggest(previous.run().next());
         SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
-        PlaybookOptions extraOptions =
-                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty()));
+        PlaybookOptions extraOptions = PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty()));
         return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions),
@@ -91,8 +89,7 @@ public final class ResumeCommand implements Callable<Integer> {
                 now -> requireSameServices(previous.run(), now, run));
     }
 
-    private static void requireSameServices(RecordedRun previous, Plan now, PlanAndRun run)
-            throws Failure {
+    private static void requireSameServices(RecordedRun previous, Plan now, PlanAndRun run) throws Failure {
         List<String> replacements = previous.replacements(now);
         if (!replacements.isEmpty()) {
             run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));

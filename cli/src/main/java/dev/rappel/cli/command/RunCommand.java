@@ -39,7 +39,8 @@ import picocli.CommandLine.Spec;
             "130, 143:stopped on request, at a safe point"
         })
 public final class RunCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "PLAN|PLAYBOOK",
@@ -48,11 +49,14 @@ public final class RunCommand implements Callable<Integer> {
             description = "A saved plan, playbook files, or names listed by `rappel playbooks`.")
     private List<Path> files = List.of();
 
-    @Mixin private PlaybookOptions options = new PlaybookOptions();
+    @Mixin
+    private PlaybookOptions options = new PlaybookOptions();
 
-    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
+    @Mixin
+    private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
-    @Mixin private RunOptions runOptions = new RunOptions();
+    @Mixin
+    private RunOptions runOptions = new RunOptions();
 
     @Override
     public Integer call() throws Failure, InterruptedException {

@@ -28,12 +28,10 @@ import picocli.CommandLine.Spec;
             "The state is read from the local journal; no host is contacted."
         })
 public final class RunStatusCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(
-            paramLabel = "RUN",
-            arity = "0..1",
-            description = "A run name, or its last three characters.")
+    @Parameters(paramLabel = "RUN", arity = "0..1", description = "A run name, or its last three characters.")
     private @Nullable String name;
 
     @Option(names = "--json", description = "Print one JSON object per run, newest first.")
@@ -42,12 +40,8 @@ public final class RunStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         if (json) {
-            CommandOutput output =
-                    new CommandOutput(
-                            spec.commandLine().getOut(),
-                            spec.commandLine().getErr(),
-                            true,
-                            new KnownSecrets());
+            CommandOutput output = new CommandOutput(
+                    spec.commandLine().getOut(), spec.commandLine().getErr(), true, new KnownSecrets());
             return output.reportingFailures(() -> printJson(output));
         }
         return printText();

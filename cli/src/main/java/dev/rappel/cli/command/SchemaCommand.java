@@ -15,10 +15,12 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Prints the JSON Schema of playbooks, for completion and validation in editors.",
-            "For the YAML language server, save it to a file and reference it in the playbook's first line: # yaml-language-server: $schema=FILE"
+            "For the YAML language server, save it to a file and reference it in the playbook's first line: #"
+                    + " yaml-language-server: $schema=FILE"
         })
 public final class SchemaCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {

@@ -23,22 +23,19 @@ import picocli.CommandLine.Spec;
         description = "Runs etcdctl against the cluster, with endpoints and certificates preset.",
         footer = {"", "Example: rappel lab etcdctl endpoint status -w table"})
 final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private LabNameOption lab = new LabNameOption();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(
-            arity = "1..*",
-            paramLabel = "ARG",
-            description = "Arguments and options for etcdctl.")
+    @Mixin
+    private LabNameOption lab = new LabNameOption();
+
+    @Parameters(arity = "1..*", paramLabel = "ARG", description = "Arguments and options for etcdctl.")
     private List<String> arguments = new ArrayList<>();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         LocalCommand.Result result =
-                LabLifecycle.ofThisUser()
-                        .open(lab.name())
-                        .requireCluster()
-                        .etcdctl(arguments.toArray(String[]::new));
+                LabLifecycle.ofThisUser().open(lab.name()).requireCluster().etcdctl(arguments.toArray(String[]::new));
         PrintWriter out = spec.commandLine().getOut();
         out.print(result.out());
         out.flush();

@@ -33,25 +33,19 @@ import picocli.CommandLine.Spec;
             "          rappel lab fault etcd2 --undo        (all faults on etcd2)"
         })
 final class FaultCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private LabNameOption lab = new LabNameOption();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = "--undo",
-            description = "Undo the fault, or all faults on the host if none is named.")
+    @Mixin
+    private LabNameOption lab = new LabNameOption();
+
+    @Option(names = "--undo", description = "Undo the fault, or all faults on the host if none is named.")
     private boolean undo;
 
-    @Parameters(
-            index = "0",
-            paramLabel = "HOST",
-            description = "A host name, as shown by rappel lab status.")
+    @Parameters(index = "0", paramLabel = "HOST", description = "A host name, as shown by rappel lab status.")
     private String host = "";
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "FAULT",
-            description = "One of the faults listed below.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FAULT", description = "One of the faults listed below.")
     private @Nullable String faultName;
 
     @Parameters(
@@ -64,19 +58,13 @@ final class FaultCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         Optional<LabFault> fault =
-                faultName == null
-                        ? Optional.empty()
-                        : Optional.of(LabFault.of(faultName, Optional.ofNullable(value)));
+                faultName == null ? Optional.empty() : Optional.of(LabFault.of(faultName, Optional.ofNullable(value)));
         if (fault.isEmpty() && !undo) {
             throw Failure.of(Failure.Kind.USAGE, "missing fault name")
                     .help("use one of: " + String.join(", ", LabFault.NAMES));
         }
         LabFaults faults = new LabFaults(LabLifecycle.ofThisUser().open(lab.name()));
-        String what =
-                host
-                        + ": "
-                        + fault.map(LabFault::shown).orElse("all faults")
-                        + (undo ? ", undone" : "");
+        String what = host + ": " + fault.map(LabFault::shown).orElse("all faults") + (undo ? ", undone" : "");
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr());
                 ProgressListener.Step step = view.progress().start(what)) {
             apply(faults, fault);
@@ -88,8 +76,7 @@ final class FaultCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void apply(LabFaults faults, Optional<LabFault> fault)
-            throws Failure, InterruptedException {
+    private void apply(LabFaults faults, Optional<LabFault> fault) throws Failure, InterruptedException {
         if (fault.isEmpty()) {
             faults.undoAll(host);
         } else if (undo) {

@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
             LabDownCommand.class
         })
 public final class LabCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {

@@ -19,8 +19,11 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Removes a lab. Images and releases stay in the cache.")
 final class LabDownCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private LabNameOption lab = new LabNameOption();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private LabNameOption lab = new LabNameOption();
 
     @Option(names = "--all", description = "Remove all labs.")
     private boolean all;

@@ -18,18 +18,13 @@ final class LabHostSetupOptions {
             description = "Make sudo require this password (default: passwordless sudo).")
     private @Nullable String sudoPassword;
 
-    @Option(
-            names = "--sudo-lecture",
-            description = "Make sudo print its lecture before the password prompt.")
+    @Option(names = "--sudo-lecture", description = "Make sudo print its lecture before the password prompt.")
     private boolean sudoLecture;
 
     @Option(names = "--root-login", description = "Also allow root to log in with the lab's key.")
     private boolean rootLogin;
 
-    @Option(
-            names = "--ssh-port",
-            paramLabel = "PORT",
-            description = "Port that sshd listens on (default: 22).")
+    @Option(names = "--ssh-port", paramLabel = "PORT", description = "Port that sshd listens on (default: 22).")
     private int sshPort = 22;
 
     @Option(names = "--jump", description = "Make the hosts reachable only through a jump host.")
@@ -52,15 +47,14 @@ final class LabHostSetupOptions {
 
     @Option(
             names = "--hardened",
-            description =
-                    "Mimic a hardened RHEL 8: /bin/sh is bash, /tmp is full, and TMOUT closes idle shells.")
+            description = "Mimic a hardened RHEL 8: /bin/sh is bash, /tmp is full, and TMOUT closes idle shells.")
     private boolean hardened;
 
     @Option(
             names = "--small-disk",
             paramLabel = "PATH=SIZE",
-            description =
-                    "Mount a small file system for disk-full faults, such as /var/lib/etcd=200MB. It is held in memory, so a reboot empties it.")
+            description = "Mount a small file system for disk-full faults, such as /var/lib/etcd=200MB. It is held in"
+                    + " memory, so a reboot empties it.")
     private List<String> smallDisks = new ArrayList<>();
 
     HostOptions options() throws Failure {
@@ -80,10 +74,9 @@ final class LabHostSetupOptions {
                 throw Failure.of(Failure.Kind.USAGE, "--small-disk " + disk + " has no size")
                         .help("write it as PATH=SIZE: --small-disk /var/lib/etcd=200MB");
             }
-            options =
-                    options.withSmallDisk(
-                            disk.substring(0, equalsIndex),
-                            LabOptionParser.bytes("--small-disk", disk.substring(equalsIndex + 1)));
+            options = options.withSmallDisk(
+                    disk.substring(0, equalsIndex),
+                    LabOptionParser.bytes("--small-disk", disk.substring(equalsIndex + 1)));
         }
         return options;
     }

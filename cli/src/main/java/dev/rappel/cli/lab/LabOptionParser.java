@@ -17,8 +17,7 @@ final class LabOptionParser {
     }
 
     static Duration time(String option, String text) throws Failure {
-        return DurationText.parse(text)
-                .orElseThrow(() -> invalid(option, text, "a duration", "500ms, 30s or 5m"));
+        return DurationText.parse(text).orElseThrow(() -> invalid(option, text, "a duration", "500ms, 30s or 5m"));
     }
 
     static RestartPolicy restart(String text) throws Failure {

@@ -27,12 +27,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Shows the hosts, members and faults of running labs.")
 final class LabStatusCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = "--name",
-            paramLabel = "LAB",
-            description = "Show only this lab (default: all).")
+    @Option(names = "--name", paramLabel = "LAB", description = "Show only this lab (default: all).")
     private @Nullable String name;
 
     @Override
@@ -65,32 +63,16 @@ final class LabStatusCommand implements Callable<Integer> {
         if (faults.isEmpty()) {
             out.println("no faults");
         }
-        faults.forEach((host, list) ->
-                out.println(
-                        "fault on "
-                                + host
-                                + ": "
-                                + list.stream()
-                                        .map(LabFault::shown)
-                                        .collect(Collectors.joining("; "))));
+        faults.forEach((host, list) -> out.println(
+                "fault on " + host + ": " + list.stream().map(LabFault::shown).collect(Collectors.joining("; "))));
     }
 
     private static void members(ClusterStatus status, PrintWriter out) {
         TextTable table =
-                new TextTable(
-                        "member",
-                        "unit",
-                        "etcd",
-                        "cluster",
-                        "storage",
-                        "role",
-                        "term",
-                        "revision",
-                        "db");
+                new TextTable("member", "unit", "etcd", "cluster", "storage", "role", "term", "revision", "db");
         for (LabMemberStatus member : status.members()) {
             if (member.answer().isEmpty()) {
-                table.row(
-                        member.member().name(), member.unit(), "no answer", "", "", "", "", "", "");
+                table.row(member.member().name(), member.unit(), "no answer", "", "", "", "", "", "");
                 continue;
             }
             LabMemberStatus.Answer answer = member.answer().get();

@@ -16,11 +16,10 @@ final class LabText {
     private LabText() {}
 
     static void print(RunningLab lab, PrintWriter out) {
-        out.println(
-                "lab "
-                        + lab.name()
-                        + ": "
-                        + lab.cluster().map(c -> describe(c.spec())).orElse("hosts only"));
+        out.println("lab "
+                + lab.name()
+                + ": "
+                + lab.cluster().map(c -> describe(c.spec())).orElse("hosts only"));
         out.println();
         TextTable table = new TextTable("host", "address", "user", "container");
         for (LabHost host : lab.hosts().all()) {
@@ -37,10 +36,7 @@ final class LabText {
         out.println("inventory  " + abbreviateHome(lab.inventory()));
         out.println("log in     rappel lab ssh" + name + " " + host);
         out.println(
-                "           ssh -F "
-                        + abbreviateHome(lab.hosts().directory().sshConfig())
-                        + " "
-                        + host);
+                "           ssh -F " + abbreviateHome(lab.hosts().directory().sshConfig()) + " " + host);
         out.println("remove     rappel lab down" + name);
     }
 

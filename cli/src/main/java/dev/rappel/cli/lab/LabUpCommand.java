@@ -30,18 +30,21 @@ import picocli.CommandLine.Spec;
         description = "Boots hosts, starts an etcd cluster on them and writes an inventory.",
         footer = {
             "",
-            "The first start builds a host image and fetches etcd, which takes a minute or two; later starts take seconds.",
+            "The first start builds a host image and fetches etcd, which takes a minute or two; later starts take"
+                    + " seconds.",
             "Example: rappel lab up --etcd 3.7.1 --members 3 --tls --config env"
         })
 final class LabUpCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private LabNameOption lab = new LabNameOption();
-    @Mixin private LabHostSetupOptions hosts = new LabHostSetupOptions();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = "--members",
-            paramLabel = "N",
-            description = "Number of voting members: 1, 3 or 5 (default: 3).")
+    @Mixin
+    private LabNameOption lab = new LabNameOption();
+
+    @Mixin
+    private LabHostSetupOptions hosts = new LabHostSetupOptions();
+
+    @Option(names = "--members", paramLabel = "N", description = "Number of voting members: 1, 3 or 5 (default: 3).")
     private int members = 3;
 
     @Option(
@@ -53,8 +56,8 @@ final class LabUpCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "VERSION",
-            description =
-                    "Also fetch this version for an upgrade or downgrade. The inventory sets etcd_archive to its archive.")
+            description = "Also fetch this version for an upgrade or downgrade. The inventory sets etcd_archive to its"
+                    + " archive.")
     private @Nullable String next;
 
     @Option(names = "--tls", description = "Use mutual TLS for peer and client connections.")
@@ -63,15 +66,15 @@ final class LabUpCommand implements Callable<Integer> {
     @Option(
             names = "--key-form",
             paramLabel = "FORM",
-            description =
-                    "Private key format, with --tls: pkcs8 (default), pkcs1 (RSA) or sec1 (EC).")
+            description = "Private key format, with --tls: pkcs8 (default), pkcs1 (RSA) or sec1 (EC).")
     private @Nullable String keyForm;
 
     @Option(
             names = "--config",
             paramLabel = "STYLE",
             description =
-                    "How members are configured: flags (default), debian, env, file, wrapper, dropin, or kubeadm (run by a kubelet).")
+                    "How members are configured: flags (default), debian, env, file, wrapper, dropin, or kubeadm (run"
+                            + " by a kubelet).")
     private String config = ConfigStyle.FLAGS.word();
 
     @Option(names = "--wal-dir", description = "Put the write-ahead log in a separate directory.")
@@ -83,8 +86,7 @@ final class LabUpCommand implements Callable<Integer> {
     @Option(
             names = "--restart",
             paramLabel = "WHEN",
-            description =
-                    "The unit's Restart= setting: always or on-failure (default: depends on --config).")
+            description = "The unit's Restart= setting: always or on-failure (default: depends on --config).")
     private @Nullable String restart;
 
     @Option(
@@ -108,8 +110,7 @@ final class LabUpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         LabText.print(up, out);
         if (up.cluster().isPresent()) {
-            LocalCommand.Result status =
-                    up.requireCluster().etcdctl("endpoint", "status", "-w", "table");
+            LocalCommand.Result status = up.requireCluster().etcdctl("endpoint", "status", "-w", "table");
             String table = status.ok() ? status.out() : status.err();
             out.println();
             out.print(table);
@@ -124,9 +125,7 @@ final class LabUpCommand implements Callable<Integer> {
     private LabSpec labSpec() throws Failure {
         if (hostsOnly != null) {
             if (hostsOnly < 1 || hostsOnly > 50) {
-                throw Failure.of(
-                                Failure.Kind.USAGE,
-                                "--hosts-only " + hostsOnly + " is out of range")
+                throw Failure.of(Failure.Kind.USAGE, "--hosts-only " + hostsOnly + " is out of range")
                         .help("use 1 to 50");
             }
             return LabSpec.of(lab.name(), hosts.options(), hostsOnly);
@@ -134,13 +133,9 @@ final class LabUpCommand implements Callable<Integer> {
         if (keyForm != null && !tls) {
             throw Failure.of(Failure.Kind.USAGE, "--key-form requires --tls").help("add --tls");
         }
-        ClusterSpec cluster =
-                ClusterSpec.of(members, EtcdVersion.parse(etcd)).style(ConfigStyle.of(config));
+        ClusterSpec cluster = ClusterSpec.of(members, EtcdVersion.parse(etcd)).style(ConfigStyle.of(config));
         if (tls) {
-            cluster =
-                    cluster.tls(
-                            TlsMode.mutual(
-                                    keyForm == null ? KeyFormat.PKCS8 : KeyFormat.of(keyForm)));
+            cluster = cluster.tls(TlsMode.mutual(keyForm == null ? KeyFormat.PKCS8 : KeyFormat.of(keyForm)));
         }
         cluster = separateWal ? cluster.withSeparateWal() : cluster;
         cluster = learner ? cluster.withLearner() : cluster;

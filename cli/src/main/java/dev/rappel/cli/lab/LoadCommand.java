@@ -38,13 +38,13 @@ final class LoadCommand implements Callable<Integer> {
     private static final int EXIT_WRITE_LOST = 3;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private LabNameOption lab = new LabNameOption();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = "--for",
-            paramLabel = "TIME",
-            description = "Duration of the load, such as 5m (default: 30s).")
+    @Mixin
+    private LabNameOption lab = new LabNameOption();
+
+    @Option(names = "--for", paramLabel = "TIME", description = "Duration of the load, such as 5m (default: 30s).")
     private String duration = "30s";
 
     @Option(
@@ -87,21 +87,18 @@ final class LoadCommand implements Callable<Integer> {
     }
 
     private LoadSpec load(LabCluster cluster) {
-        LoadSpec load =
-                LoadSpec.of(
-                                cluster.members().stream()
-                                        .map(LabMember::clientUrl)
-                                        .map(URI::create)
-                                        .toList())
-                        .threads(writers, readers)
-                        .keepKeys(keep);
+        LoadSpec load = LoadSpec.of(cluster.members().stream()
+                        .map(LabMember::clientUrl)
+                        .map(URI::create)
+                        .toList())
+                .threads(writers, readers)
+                .keepKeys(keep);
         load = rate == null ? load : load.perSecond(rate);
         return cluster.pki().isPresent()
-                ? load.tls(
-                        ClientPemFiles.mutual(
-                                cluster.pki().get().ca(),
-                                cluster.pki().get().client(),
-                                cluster.pki().get().clientKey()))
+                ? load.tls(ClientPemFiles.mutual(
+                        cluster.pki().get().ca(),
+                        cluster.pki().get().client(),
+                        cluster.pki().get().clientKey()))
                 : load;
     }
 
@@ -127,9 +124,7 @@ final class LoadCommand implements Callable<Integer> {
     /** Fails if the lab was removed, since another lab may reuse its addresses. */
     private static void requireRunning(RunningLab runningLab) throws Failure {
         if (!Files.exists(runningLab.inventory())) {
-            throw Failure.of(
-                            Failure.Kind.UNREACHABLE,
-                            "lab " + runningLab.name() + " no longer exists")
+            throw Failure.of(Failure.Kind.UNREACHABLE, "lab " + runningLab.name() + " no longer exists")
                     .why("it was removed during the load; no writes were verified");
         }
     }

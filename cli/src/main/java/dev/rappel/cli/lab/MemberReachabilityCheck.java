@@ -27,34 +27,29 @@ record MemberReachabilityCheck(String lab, LabCluster cluster) {
         }
         List<LabMemberStatus> members = cluster.status().members();
         if (members.stream().anyMatch(member -> member.answer().isPresent())) {
-            throw Failure.of(
-                            Failure.Kind.UNREACHABLE,
-                            "this machine cannot reach the members of lab " + lab)
+            throw Failure.of(Failure.Kind.UNREACHABLE, "this machine cannot reach the members of lab " + lab)
                     .why("they respond on their own hosts but do not accept connections from here")
-                    .help(
-                            "a lab created with --jump is reachable only through its jump host; create one without it (rappel lab up --name OTHER)");
+                    .help("a lab created with --jump is reachable only through its jump host; create one without it"
+                            + " (rappel lab up --name OTHER)");
         }
         throw Failure.of(Failure.Kind.UNREACHABLE, "no member of lab " + lab + " answers")
-                .why(
-                        "state of etcd.service: "
-                                + members.stream()
-                                        .map(m -> m.member().name() + " " + m.unit())
-                                        .collect(Collectors.joining(", ")))
+                .why("state of etcd.service: "
+                        + members.stream()
+                                .map(m -> m.member().name() + " " + m.unit())
+                                .collect(Collectors.joining(", ")))
                 // Without --no-block, the first member to start would wait for the others.
-                .help(
-                        "rappel lab status --name "
-                                + lab
-                                + " shows faults; to start a stopped member: rappel lab ssh --name "
-                                + lab
-                                + " "
-                                + members.getFirst().member().name()
-                                + " 'sudo systemctl start --no-block etcd'");
+                .help("rappel lab status --name "
+                        + lab
+                        + " shows faults; to start a stopped member: rappel lab ssh --name "
+                        + lab
+                        + " "
+                        + members.getFirst().member().name()
+                        + " 'sudo systemctl start --no-block etcd'");
     }
 
     private static boolean isOpen(LabMember member) {
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(member.address(), LabMember.CLIENT_PORT), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(member.address(), LabMember.CLIENT_PORT), CONNECT_MILLIS);
             return true;
         } catch (IOException e) {
             return false;

@@ -21,17 +21,18 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "releases",
         mixinStandardHelpOptions = true,
-        description =
-                "Fetches etcd releases into the store, and lists the stored releases with their origin.",
+        description = "Fetches etcd releases into the store, and lists the stored releases with their origin.",
         footer = {
             "",
             "A release is taken from the store, then from the directory or mirror in RAPPEL_RELEASES, then from",
-            "etcd's official downloads, or else built from etcd's published Go modules (3.5.33, 3.5.36, 3.6.14, 3.6.17,",
+            "etcd's official downloads, or else built from etcd's published Go modules (3.5.33, 3.5.36, 3.6.14,"
+                    + " 3.6.17,",
             "3.6.18, 3.7.1, 3.7.4, 3.7.5).",
             "Example: rappel lab releases 3.5.33 3.4.45"
         })
 final class ReleaseStoreCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             arity = "0..*",
@@ -67,8 +68,7 @@ final class ReleaseStoreCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static void get(
-            ReleaseStore store, List<EtcdVersion> versions, ProgressListener progress)
+    private static void get(ReleaseStore store, List<EtcdVersion> versions, ProgressListener progress)
             throws Failure, InterruptedException {
         for (EtcdVersion version : versions) {
             store.get(version, ReleaseArch.current(), progress);

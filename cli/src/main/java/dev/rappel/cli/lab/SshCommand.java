@@ -12,17 +12,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rappel lab ssh}: runs the system's OpenSSH client with the lab's configuration. */
-@Command(
-        name = "ssh",
-        mixinStandardHelpOptions = true,
-        description = "Logs in to a lab host, or runs a command on it.")
+@Command(name = "ssh", mixinStandardHelpOptions = true, description = "Logs in to a lab host, or runs a command on it.")
 final class SshCommand implements Callable<Integer>, PassThroughCommand {
-    @Mixin private LabNameOption lab = new LabNameOption();
+    @Mixin
+    private LabNameOption lab = new LabNameOption();
 
-    @Parameters(
-            index = "0",
-            paramLabel = "HOST",
-            description = "A host name, as shown by rappel lab status.")
+    @Parameters(index = "0", paramLabel = "HOST", description = "A host name, as shown by rappel lab status.")
     private String host = "";
 
     @Parameters(
@@ -34,13 +29,11 @@ final class SshCommand implements Callable<Integer>, PassThroughCommand {
     @Override
     public Integer call() throws Failure, InterruptedException {
         RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "ssh",
-                                "-F",
-                                runningLab.hosts().directory().sshConfig().toString(),
-                                runningLab.hosts().host(host).name()));
+        List<String> arguments = new ArrayList<>(List.of(
+                "ssh",
+                "-F",
+                runningLab.hosts().directory().sshConfig().toString(),
+                runningLab.hosts().host(host).name()));
         arguments.addAll(command);
         try {
             return new ProcessBuilder(arguments).inheritIO().start().waitFor();

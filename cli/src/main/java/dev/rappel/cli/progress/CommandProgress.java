@@ -31,19 +31,14 @@ public final class CommandProgress implements AutoCloseable {
         if (terminal.isPresent()) {
             Terminal screen = terminal.get();
             LiveCommandProgress live =
-                    new LiveCommandProgress(
-                            screen, StepLineFormat.in(screen.encoding()), System::nanoTime);
-            return new CommandProgress(
-                    live,
-                    live::tick,
-                    () -> {
-                        live.clear();
-                        close(screen);
-                    });
+                    new LiveCommandProgress(screen, StepLineFormat.in(screen.encoding()), System::nanoTime);
+            return new CommandProgress(live, live::tick, () -> {
+                live.clear();
+                close(screen);
+            });
         }
         PlainCommandProgress plain =
-                new PlainCommandProgress(
-                        err, StepLineFormat.in(System.err.charset()), System::nanoTime);
+                new PlainCommandProgress(err, StepLineFormat.in(System.err.charset()), System::nanoTime);
         return new CommandProgress(plain, plain::tick, () -> {});
     }
 
@@ -68,13 +63,12 @@ public final class CommandProgress implements AutoCloseable {
         }
         try {
             // Leave Ctrl-C to the JVM, whose shutdown hooks clean up.
-            return Optional.of(
-                    TerminalBuilder.builder()
-                            .system(true)
-                            .dumb(false)
-                            .systemOutput(TerminalBuilder.SystemOutput.SysErr)
-                            .nativeSignals(false)
-                            .build());
+            return Optional.of(TerminalBuilder.builder()
+                    .system(true)
+                    .dumb(false)
+                    .systemOutput(TerminalBuilder.SystemOutput.SysErr)
+                    .nativeSignals(false)
+                    .build());
         } catch (IOException | IllegalStateException e) {
             // Standard error is redirected, or the terminal lacks cursor control.
             return Optional.empty();

@@ -12,16 +12,13 @@ public final class LiveLines {
 
     /** Replaces the current lines, truncating each to the terminal width. */
     public static void show(Terminal terminal, Display display, List<String> lines) {
-        Size size =
-                Size.of(
-                        Math.max(20, terminal.getSize().getColumns()),
-                        Math.max(2, terminal.getSize().getRows()));
+        Size size = Size.of(
+                Math.max(20, terminal.getSize().getColumns()),
+                Math.max(2, terminal.getSize().getRows()));
         display.resize(size);
         display.update(
                 lines.stream()
-                        .map(line ->
-                                new AttributedString(line)
-                                        .columnSubSequence(0, size.getColumns() - 1))
+                        .map(line -> new AttributedString(line).columnSubSequence(0, size.getColumns() - 1))
                         .toList(),
                 0);
         terminal.flush();

@@ -42,9 +42,7 @@ final class PlainCommandProgress implements ProgressListener, RunningStep.View {
     synchronized void tick() {
         long now = nanoTime.getAsLong();
         running.replaceAll((step, lastLine) -> {
-            long due =
-                    lastLine.map(at -> at + REMINDER_INTERVAL)
-                            .orElse(step.started + FIRST_LINE_DELAY);
+            long due = lastLine.map(at -> at + REMINDER_INTERVAL).orElse(step.started + FIRST_LINE_DELAY);
             if (now < due) {
                 return lastLine;
             }

@@ -36,9 +36,7 @@ final class RunningStep implements ProgressListener.Step {
 
     /** Formats the step's final line. */
     String ended(StepLineFormat lines, @Nullable String outcome, long now) {
-        return outcome == null
-                ? lines.failed(what, now - started)
-                : lines.done(what, outcome, now - started);
+        return outcome == null ? lines.failed(what, now - started) : lines.done(what, outcome, now - started);
     }
 
     @Override

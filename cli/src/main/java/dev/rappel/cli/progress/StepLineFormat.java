@@ -19,8 +19,7 @@ record StepLineFormat(boolean plainSigns) {
     }
 
     String done(String what, String outcome, long nanos) {
-        return line(
-                plainSigns ? "ok" : "✓", outcome.isEmpty() ? what : what + ": " + outcome, nanos);
+        return line(plainSigns ? "ok" : "✓", outcome.isEmpty() ? what : what + ": " + outcome, nanos);
     }
 
     String failed(String what, long nanos) {

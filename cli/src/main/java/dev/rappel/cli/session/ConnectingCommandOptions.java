@@ -68,9 +68,7 @@ public final class ConnectingCommandOptions {
         if (!askBecomePassword) {
             return new EnteredPasswords(login, Optional.empty());
         }
-        String sudo =
-                TerminalQuestions.password(
-                        "sudo password" + (askPassword ? " (default: the SSH password)" : ""));
+        String sudo = TerminalQuestions.password("sudo password" + (askPassword ? " (default: the SSH password)" : ""));
         return new EnteredPasswords(login, sudo.isEmpty() ? login : Optional.of(secret(sudo)));
     }
 

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
 /** The connection settings of each host, resolved from its variables in its play. */
 final class ConnectionSettingsByHost {
     private final SequencedMap<String, ConnectionSettings> used = new LinkedHashMap<>();
-    private final SequencedMap<String, ConnectionSettings> possibleDelegates =
-            new LinkedHashMap<>();
+    private final SequencedMap<String, ConnectionSettings> possibleDelegates = new LinkedHashMap<>();
 
     private ConnectionSettingsByHost() {}
 
@@ -38,10 +37,7 @@ final class ConnectionSettingsByHost {
      * @param problems receives errors in the settings of hosts that a play targets
      */
     static ConnectionSettingsByHost of(
-            LoadedPlaybooks loaded,
-            Inventory inventory,
-            KnownSecrets secrets,
-            DiagnosticCollector problems)
+            LoadedPlaybooks loaded, Inventory inventory, KnownSecrets secrets, DiagnosticCollector problems)
             throws Failure {
         ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
         for (Playbook playbook : loaded.playbooks()) {
@@ -54,9 +50,7 @@ final class ConnectionSettingsByHost {
                 for (String name : play.hosts()) {
                     Optional<Host> host = inventory.host(name);
                     if (host.isPresent()) {
-                        settings.use(
-                                name,
-                                inPlay(host.get(), play, inventory, loaded, secrets, problems));
+                        settings.use(name, inPlay(host.get(), play, inventory, loaded, secrets, problems));
                     }
                 }
             }
@@ -67,30 +61,18 @@ final class ConnectionSettingsByHost {
 
     /** Adds hosts that no play targets but that tasks are delegated to. */
     private void addDelegates(
-            LoadedPlaybooks loaded,
-            Inventory inventory,
-            KnownSecrets secrets,
-            DiagnosticCollector problems) {
+            LoadedPlaybooks loaded, Inventory inventory, KnownSecrets secrets, DiagnosticCollector problems) {
         DelegatedHosts delegates = DelegatedHosts.of(loaded.playbooks(), inventory, problems);
         delegates
                 .hosts()
-                .forEach((name, play) ->
-                        inventory
-                                .host(name)
-                                .filter(host -> !used.containsKey(host.name()))
-                                .ifPresent(host ->
-                                        used.put(
-                                                name,
-                                                inPlay(
-                                                        host, play, inventory, loaded, secrets,
-                                                        problems))));
+                .forEach((name, play) -> inventory
+                        .host(name)
+                        .filter(host -> !used.containsKey(host.name()))
+                        .ifPresent(host -> used.put(name, inPlay(host, play, inventory, loaded, secrets, problems))));
         for (Host host : inventory.hosts()) {
             if (!used.containsKey(host.name())) {
                 registerSecrets(inventory.vars(host), secrets);
-                delegates
-                        .open()
-                        .ifPresent(play ->
-                                addPossibleDelegate(host, play, inventory, loaded, secrets));
+                delegates.open().ifPresent(play -> addPossibleDelegate(host, play, inventory, loaded, secrets));
             }
         }
     }
@@ -100,11 +82,7 @@ final class ConnectionSettingsByHost {
      * invalid.
      */
     private void addPossibleDelegate(
-            Host host,
-            Play play,
-            Inventory inventory,
-            LoadedPlaybooks loaded,
-            KnownSecrets secrets) {
+            Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
         DiagnosticCollector own = new DiagnosticCollector();
         ConnectionSettings connection = inPlay(host, play, inventory, loaded, secrets, own);
         // Partially resolved settings could point at the wrong machine.
@@ -132,13 +110,9 @@ final class ConnectionSettingsByHost {
     private void use(String name, ConnectionSettings connection) throws Failure {
         ConnectionSettings before = used.putIfAbsent(name, connection);
         if (before != null && !before.equals(connection)) {
-            throw Failure.of(
-                            Failure.Kind.INVALID,
-                            "host " + name + " has different connection settings in two plays")
+            throw Failure.of(Failure.Kind.INVALID, "host " + name + " has different connection settings in two plays")
                     .why("a run uses one connection to each host")
-                    .help(
-                            "set the connection variables in the inventory, or run the plays one"
-                                    + " at a time");
+                    .help("set the connection variables in the inventory, or run the plays one" + " at a time");
         }
     }
 
@@ -153,8 +127,7 @@ final class ConnectionSettingsByHost {
         PlayNames known = own ? play.names() : play.names().with(host);
         VariableLayers vars = known.vars(host).with(loaded.extra());
         registerSecrets(vars, secrets);
-        NameBindings names =
-                known.bindings(host, List.of(), _ -> new NameBindings.Absent(), secrets::add);
+        NameBindings names = known.bindings(host, List.of(), _ -> new NameBindings.Absent(), secrets::add);
         known.secrets().forEach(names::find);
         List<InventoryVariable> rendered = new ArrayList<>();
         for (Map.Entry<String, VariableLayers.Definition> entry : vars.all().entrySet()) {
@@ -166,21 +139,15 @@ final class ConnectionSettingsByHost {
             }
         }
         VariableLayers.Layer layer =
-                VariableLayers.Layer.of(
-                        new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), rendered);
+                VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), rendered);
         registerSecrets(VariableLayers.empty().with(layer), secrets);
         return of(host, vars.with(layer), inventory, secrets, problems);
     }
 
     private static ConnectionSettings of(
-            Host host,
-            VariableLayers vars,
-            Inventory inventory,
-            KnownSecrets secrets,
-            DiagnosticCollector problems) {
+            Host host, VariableLayers vars, Inventory inventory, KnownSecrets secrets, DiagnosticCollector problems) {
         ConnectionSettings connection =
-                ConnectionSettings.of(
-                        host, vars, new JinjaRenderer(inventory, host, vars), problems);
+                ConnectionSettings.of(host, vars, new JinjaRenderer(inventory, host, vars), problems);
         Stream.of(connection.password(), connection.becomePassword())
                 .flatMap(Optional::stream)
                 .forEach(password -> SecretTexts.maskSecrets(password, secrets::add));
@@ -194,10 +161,7 @@ final class ConnectionSettingsByHost {
 
     private static void registerSecrets(VariableLayers vars, KnownSecrets secrets) {
         vars.layers()
-                .forEach(l ->
-                        l.variables()
-                                .values()
-                                .forEach(v -> SecretTexts.maskSecrets(v.value(), secrets::add)));
+                .forEach(l -> l.variables().values().forEach(v -> SecretTexts.maskSecrets(v.value(), secrets::add)));
     }
 
     /** Returns the settings of every host that the run may connect to, by name. */
@@ -215,18 +179,16 @@ final class ConnectionSettingsByHost {
     /** Returns each host's address and credentials. */
     List<SshTarget> targets(EnteredPasswords entered) {
         List<SshTarget> targets = new ArrayList<>();
-        all().forEach((name, c) ->
-                targets.add(
-                        new SshTarget(
-                                name,
-                                c.address(),
-                                c.port(),
-                                c.user(),
-                                c.keyFile(),
-                                c.password().or(entered::login),
-                                c.becomePassword().or(entered::become),
-                                c.arguments(),
-                                c.timeout())));
+        all().forEach((name, c) -> targets.add(new SshTarget(
+                name,
+                c.address(),
+                c.port(),
+                c.user(),
+                c.keyFile(),
+                c.password().or(entered::login),
+                c.becomePassword().or(entered::become),
+                c.arguments(),
+                c.timeout())));
         return targets;
     }
 }

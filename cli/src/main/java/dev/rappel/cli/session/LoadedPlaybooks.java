@@ -86,20 +86,19 @@ public record LoadedPlaybooks(
             }
         });
         Optional<Inventory> inventory = inventory(sources, problems);
-        PlaybookContext request =
-                new PlaybookContext(
-                        Modules.installed(),
-                        inventory,
-                        options.hosts().limit().flatMap(l -> HostLimit.parse(l, problems)),
-                        options.hosts().extra().stream()
-                                .flatMap(e -> ExtraVariables.parse(e, problems).stream())
-                                .toList(),
-                        options.selection());
+        PlaybookContext request = new PlaybookContext(
+                Modules.installed(),
+                inventory,
+                options.hosts().limit().flatMap(l -> HostLimit.parse(l, problems)),
+                options.hosts().extra().stream()
+                        .flatMap(e -> ExtraVariables.parse(e, problems).stream())
+                        .toList(),
+                options.selection());
         List<Playbook> playbooks = new ArrayList<>();
         kinds.forEach((file, kind) -> {
             switch (kind) {
                 case PLAYBOOK ->
-                        new PlaybookReader(request, problems).read(file).ifPresent(playbooks::add);
+                    new PlaybookReader(request, problems).read(file).ifPresent(playbooks::add);
                 case VARIABLES -> VariableFile.read(file, problems);
                 case TASKS -> problems.add(taskFileError(file));
                 case INVENTORY -> {}
@@ -119,9 +118,7 @@ public record LoadedPlaybooks(
      */
     List<Diagnostic> misplaced() {
         return kinds.entrySet().stream()
-                .filter(e ->
-                        e.getValue() == DocumentKind.INVENTORY
-                                || e.getValue() == DocumentKind.VARIABLES)
+                .filter(e -> e.getValue() == DocumentKind.INVENTORY || e.getValue() == DocumentKind.VARIABLES)
                 .map(e -> misplaced(e.getKey(), e.getValue()))
                 .toList();
     }
@@ -130,10 +127,7 @@ public record LoadedPlaybooks(
         boolean inventory = kind == DocumentKind.INVENTORY;
         return Diagnostic.error(
                         PlaybookErrorCode.UNKNOWN_KIND_OF_FILE,
-                        "`"
-                                + file
-                                + (inventory ? "` is an inventory" : "` is a variable file")
-                                + ", not a playbook")
+                        "`" + file + (inventory ? "` is an inventory" : "` is a variable file") + ", not a playbook")
                 .help("pass it with `" + (inventory ? "-i " : "-e @") + file + "`");
     }
 
@@ -146,17 +140,14 @@ public record LoadedPlaybooks(
         return VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), extra);
     }
 
-    private static Optional<Inventory> inventory(
-            List<String> sources, DiagnosticCollector problems) {
+    private static Optional<Inventory> inventory(List<String> sources, DiagnosticCollector problems) {
         if (sources.isEmpty()) {
             return Optional.empty();
         }
         Inventory read = InventoryReader.read(sources, problems);
         // An empty, invalid inventory would only cause follow-on errors about patterns that match
         // nothing.
-        return read.hosts().isEmpty() && problems.hasErrors()
-                ? Optional.empty()
-                : Optional.of(read);
+        return read.hosts().isEmpty() && problems.hasErrors() ? Optional.empty() : Optional.of(read);
     }
 
     /**
@@ -188,25 +179,19 @@ public record LoadedPlaybooks(
 
     /** Warns that unknown variables may be defined in an inventory that was not passed. */
     private static void warnIfInventoryMissing(DiagnosticCollector problems) {
-        boolean unknown =
-                problems.sorted().stream()
-                        .map(Diagnostic::code)
-                        .anyMatch(c ->
-                                c == ExpressionErrorCode.UNKNOWN_NAME
-                                        || c == TemplateErrorCode.UNKNOWN_NAME);
+        boolean unknown = problems.sorted().stream()
+                .map(Diagnostic::code)
+                .anyMatch(c -> c == ExpressionErrorCode.UNKNOWN_NAME || c == TemplateErrorCode.UNKNOWN_NAME);
         if (unknown) {
-            problems.add(
-                    Diagnostic.warning(
-                                    PlaybookErrorCode.NO_INVENTORY,
-                                    "no inventory was given, so host variables are unknown")
-                            .help("pass one with `-i INVENTORY`"));
+            problems.add(Diagnostic.warning(
+                            PlaybookErrorCode.NO_INVENTORY, "no inventory was given, so host variables are unknown")
+                    .help("pass one with `-i INVENTORY`"));
         }
     }
 
     private static Diagnostic taskFileError(Path file) {
         return Diagnostic.error(
-                        PlaybookErrorCode.UNKNOWN_KIND_OF_FILE,
-                        "`" + file + "` is a list of tasks, not a playbook")
+                        PlaybookErrorCode.UNKNOWN_KIND_OF_FILE, "`" + file + "` is a list of tasks, not a playbook")
                 .note("its hosts and variables come from the playbook that includes it")
                 .help("check that playbook");
     }

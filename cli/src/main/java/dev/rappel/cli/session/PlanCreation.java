@@ -108,18 +108,16 @@ public final class PlanCreation implements AutoCloseable {
         }
         MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get()).forEach(problems::add);
         KnownSecrets secrets = output.secrets();
-        ConnectionSettingsByHost connections =
-                ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, problems);
+        ConnectionSettingsByHost connections = ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, problems);
         Map<String, ConnectionSettings> all = connections.all();
-        CallResolver calls =
-                new CallResolver(
-                        loaded.request().modules(),
-                        all,
-                        become,
-                        secrets,
-                        loaded.playbooks(),
-                        resumed.map(run -> run.missed().changes()).orElse(Set.of()),
-                        resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
+        CallResolver calls = new CallResolver(
+                loaded.request().modules(),
+                all,
+                become,
+                secrets,
+                loaded.playbooks(),
+                resumed.map(run -> run.missed().changes()).orElse(Set.of()),
+                resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
         if (!problems.hasErrors()) {
             OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
                     .forEach(problems::add);
@@ -131,29 +129,27 @@ public final class PlanCreation implements AutoCloseable {
         // Prompt only after validation, so that the user does not enter a password in vain.
         EnteredPasswords passwords = connectionOptions.passwords();
         passwords.hide(secrets);
-        PlaybookSession opened =
-                new PlaybookSession(
-                        loaded,
-                        inventory.get(),
-                        connections.used(),
-                        calls,
-                        HostConnections.open(
-                                connections.targets(passwords), TerminalQuestions.passphrases()),
-                        secrets,
-                        connectionOptions.forks());
+        PlaybookSession opened = new PlaybookSession(
+                loaded,
+                inventory.get(),
+                connections.used(),
+                calls,
+                HostConnections.open(connections.targets(passwords), TerminalQuestions.passphrases()),
+                secrets,
+                connectionOptions.forks());
         site = Optional.of(opened);
         SequencedMap<String, Failure> unreachable = opened.connect();
         if (!unreachable.isEmpty()) {
             boolean continues = opened.canContinueWithout(unreachable.keySet());
             output.unreachable(unreachable, opened.hosts().size(), continues);
-            if (!continues && (!allowPartial || unreachable.size() == opened.hosts().size())) {
+            if (!continues
+                    && (!allowPartial || unreachable.size() == opened.hosts().size())) {
                 return new Result.Failed(ExitCode.UNREACHABLE);
             }
             opened = opened.without(unreachable.keySet());
         }
         long start = System.nanoTime();
-        PlaybookSession.Planned planned =
-                opened.plan(newId(), request, List.copyOf(unreachable.keySet()));
+        PlaybookSession.Planned planned = opened.plan(newId(), request, List.copyOf(unreachable.keySet()));
         return new Result.Created(
                 planned.plan(),
                 planned.learnedValues(),

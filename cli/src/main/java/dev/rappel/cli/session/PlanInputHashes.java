@@ -28,8 +28,7 @@ final class PlanInputHashes {
 
     private PlanInputHashes() {}
 
-    static List<Plan.FileHash> of(
-            LoadedPlaybooks loaded, Inventory inventory, List<PlayPlan> plays) {
+    static List<Plan.FileHash> of(LoadedPlaybooks loaded, Inventory inventory, List<PlayPlan> plays) {
         PlanInputHashes files = new PlanInputHashes();
         loaded.kinds().sequencedKeySet().forEach(files::add);
         inventory.hosts().forEach(h -> files.add(h.declared()));
@@ -68,11 +67,8 @@ final class PlanInputHashes {
         if (outcome instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
             for (Act act : acts) {
                 for (Step step : act.steps()) {
-                    if (step instanceof Step.Put(var upload)
-                            && upload.content() instanceof FileContent.Local local) {
-                        hashes.put(
-                                local.file().toAbsolutePath().normalize().toString(),
-                                local.sha256());
+                    if (step instanceof Step.Put(var upload) && upload.content() instanceof FileContent.Local local) {
+                        hashes.put(local.file().toAbsolutePath().normalize().toString(), local.sha256());
                     }
                 }
             }

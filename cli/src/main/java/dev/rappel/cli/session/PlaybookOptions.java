@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 
 /** Options that select hosts, variables and tasks, shared by all commands that read playbooks. */
 public final class PlaybookOptions {
-    @Mixin private InventoryOptions hosts = new InventoryOptions();
+    @Mixin
+    private InventoryOptions hosts = new InventoryOptions();
 
     @Option(
             names = {"-t", "--tags"},
@@ -23,10 +24,7 @@ public final class PlaybookOptions {
             description = "Run only tasks with these tags.")
     private List<String> tags = new ArrayList<>();
 
-    @Option(
-            names = "--skip-tags",
-            paramLabel = "TAG,…",
-            description = "Skip tasks with these tags.")
+    @Option(names = "--skip-tags", paramLabel = "TAG,…", description = "Skip tasks with these tags.")
     private List<String> skipTags = new ArrayList<>();
 
     /** Returns options that select all tasks on the given hosts. */
@@ -38,8 +36,7 @@ public final class PlaybookOptions {
 
     /** Returns the options that a plan was created with. */
     static PlaybookOptions of(PlanRequest request) {
-        PlaybookOptions options =
-                of(new InventoryOptions(request.inventories(), request.extra(), request.limit()));
+        PlaybookOptions options = of(new InventoryOptions(request.inventories(), request.extra(), request.limit()));
         options.tags = List.copyOf(request.tags());
         options.skipTags = List.copyOf(request.skipTags());
         return options;
@@ -55,10 +52,7 @@ public final class PlaybookOptions {
 
     /** Whether no option other than {@code -e} is set. A saved plan fixes all the others. */
     boolean onlyExtra() {
-        return hosts.inventories().isEmpty()
-                && hosts.limit().isEmpty()
-                && tags.isEmpty()
-                && skipTags.isEmpty();
+        return hosts.inventories().isEmpty() && hosts.limit().isEmpty() && tags.isEmpty() && skipTags.isEmpty();
     }
 
     public PlanRequest toRequest(List<Path> playbooks, boolean become) {
@@ -77,7 +71,8 @@ public final class PlaybookOptions {
      * directory.
      */
     private static String withAbsolutePath(String extra) {
-        return mapFileArgument(extra, file -> Path.of(file).toAbsolutePath().normalize().toString());
+        return mapFileArgument(
+                extra, file -> Path.of(file).toAbsolutePath().normalize().toString());
     }
 
     /** Maps the path of an {@code @FILE} argument, and returns any other argument unchanged. */

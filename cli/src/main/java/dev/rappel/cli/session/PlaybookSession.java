@@ -46,16 +46,13 @@ public record PlaybookSession(
 
     /** Returns a session without the given hosts that shares this one's connections. */
     PlaybookSession without(Collection<String> excluded) {
-        List<Playbook> remaining =
-                loaded.playbooks().stream()
-                        .map(b ->
-                                new Playbook(
-                                        b.name(),
-                                        b.plays().stream().map(p -> p.without(excluded)).toList()))
-                        .toList();
+        List<Playbook> remaining = loaded.playbooks().stream()
+                .map(b -> new Playbook(
+                        b.name(),
+                        b.plays().stream().map(p -> p.without(excluded)).toList()))
+                .toList();
         return new PlaybookSession(
-                new LoadedPlaybooks(
-                        loaded.request(), loaded.kinds(), remaining, loaded.problems()),
+                new LoadedPlaybooks(loaded.request(), loaded.kinds(), remaining, loaded.problems()),
                 inventory,
                 hosts.stream().filter(h -> !excluded.contains(h)).toList(),
                 calls,
@@ -69,14 +66,13 @@ public record PlaybookSession(
      * hosts left.
      */
     boolean canContinueWithout(Collection<String> excluded) {
-        List<Play> affected =
-                loaded.playbooks().stream()
-                        .flatMap(b -> b.plays().stream())
-                        .filter(p -> !Collections.disjoint(p.hosts(), excluded))
-                        .toList();
+        List<Play> affected = loaded.playbooks().stream()
+                .flatMap(b -> b.plays().stream())
+                .filter(p -> !Collections.disjoint(p.hosts(), excluded))
+                .toList();
         return affected.stream()
-                        .allMatch(p ->
-                                p.ignoreUnreachable() && !p.without(excluded).hosts().isEmpty())
+                        .allMatch(p -> p.ignoreUnreachable()
+                                && !p.without(excluded).hosts().isEmpty())
                 && excluded.stream()
                         .allMatch(h -> affected.stream().anyMatch(p -> p.hosts().contains(h)));
     }
@@ -115,22 +111,19 @@ public record PlaybookSession(
         Set<RunAs> all = new LinkedHashSet<>();
         inventory
                 .host(name)
-                .ifPresent(host ->
-                        loaded.playbooks().stream()
-                                .flatMap(p -> p.plays().stream())
-                                .filter(p -> p.hosts().contains(name))
-                                .forEach(p -> all.addAll(calls.rights(p, host))));
+                .ifPresent(host -> loaded.playbooks().stream()
+                        .flatMap(p -> p.plays().stream())
+                        .filter(p -> p.hosts().contains(name))
+                        .forEach(p -> all.addAll(calls.rights(p, host))));
         return all;
     }
 
     /**
      * @param unreachable the hosts that were skipped as unreachable
      */
-    Planned plan(String id, PlanRequest request, List<String> unreachable)
-            throws Failure, InterruptedException {
+    Planned plan(String id, PlanRequest request, List<String> unreachable) throws Failure, InterruptedException {
         Instant createdAt = Instant.now();
-        Session.Planned planned =
-                engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable);
+        Session.Planned planned = engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable);
         List<PlayPlan> plays = planned.plays();
         return new Planned(
                 new Plan(

@@ -35,8 +35,7 @@ public final class RunExecution {
     private final SignalHandling signals;
     private final Duration reconnect;
 
-    public RunExecution(
-            CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect) {
+    public RunExecution(CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect) {
         this.output = output;
         this.verbose = verbose;
         this.signals = signals;
@@ -45,17 +44,13 @@ public final class RunExecution {
 
     public Event.RunEnded run(PlanCreation.Result.Created made) throws Failure {
         KnownSecrets secrets = output.secrets();
-        Path directory = StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
+        Path directory =
+                StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
         // The view needs the runner for background status, but must be created first.
         List<PlanRunner> running = new CopyOnWriteArrayList<>();
-        Optional<LiveRunView> live =
-                output.json()
-                        ? Optional.empty()
-                        : LiveRunView.open(
-                                OutputCapabilities.out(secrets),
-                                verbose,
-                                () -> besides(running),
-                                plainListener());
+        Optional<LiveRunView> live = output.json()
+                ? Optional.empty()
+                : LiveRunView.open(OutputCapabilities.out(secrets), verbose, () -> besides(running), plainListener());
         try (DebugLog _ = DebugLog.open(directory.resolve("debug.log"), secrets);
                 Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
             PlanRunner runner = runner(made, directory, journal, live);
@@ -73,19 +68,14 @@ public final class RunExecution {
     }
 
     private PlanRunner runner(
-            PlanCreation.Result.Created made,
-            Path directory,
-            Journal journal,
-            Optional<LiveRunView> live) {
+            PlanCreation.Result.Created made, Path directory, Journal journal, Optional<LiveRunView> live) {
         PlaybookSession session = made.session();
         String name = directory.getFileName().toString();
-        Prompter prompter =
-                output.json()
-                        ? Prompter.NON_INTERACTIVE
-                        : TerminalQuestions.terminal()
-                                .<Prompter>map(console ->
-                                        new TerminalPrompter(console, output.out(), live))
-                                .orElse(Prompter.NON_INTERACTIVE);
+        Prompter prompter = output.json()
+                ? Prompter.NON_INTERACTIVE
+                : TerminalQuestions.terminal()
+                        .<Prompter>map(console -> new TerminalPrompter(console, output.out(), live))
+                        .orElse(Prompter.NON_INTERACTIVE);
         return session.engine()
                 .runner(
                         journal,

@@ -26,9 +26,8 @@ public final class RunOptions {
 
     public Duration reconnect() throws Failure {
         return DurationText.parse(reconnect)
-                .orElseThrow(() ->
-                        Failure.of(Failure.Kind.USAGE, "--reconnect takes a duration")
-                                .why("\"" + reconnect + "\" is not a duration")
-                                .help("include a unit, as in 30s or 10m"));
+                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "--reconnect takes a duration")
+                        .why("\"" + reconnect + "\" is not a duration")
+                        .help("include a unit, as in 30s or 10m"));
     }
 }

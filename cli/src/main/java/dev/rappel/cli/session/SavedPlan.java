@@ -26,9 +26,7 @@ public record SavedPlan(Path file, Plan plan) {
                 if (files.size() > 1) {
                     throw Failure.of(
                                     Failure.Kind.USAGE,
-                                    file
-                                            + " is a saved plan; it cannot be run together with"
-                                            + " other files")
+                                    file + " is a saved plan; it cannot be run together with" + " other files")
                             .help("rappel run " + file);
                 }
                 return Optional.of(new SavedPlan(file, plan.get()));
@@ -44,9 +42,7 @@ public record SavedPlan(Path file, Plan plan) {
      */
     public PlaybookOptions options(PlaybookOptions given) throws Failure {
         if (!given.onlyExtra()) {
-            throw Failure.of(
-                            Failure.Kind.USAGE,
-                            "hosts and tasks cannot be selected for a saved plan")
+            throw Failure.of(Failure.Kind.USAGE, "hosts and tasks cannot be selected for a saved plan")
                     .why("-i, -l, -t and --skip-tags apply when the plan is created")
                     .help("rappel run " + file + ", or plan again");
         }
@@ -65,15 +61,14 @@ public record SavedPlan(Path file, Plan plan) {
         }
         extra.addAll(given.hosts().extra());
         PlanRequest request = plan.asked();
-        return PlaybookOptions.of(
-                new PlanRequest(
-                        request.playbooks().stream().map(this::resolvePath).toList(),
-                        request.inventories().stream().map(this::resolvePath).toList(),
-                        request.limit().map(this::behindAt),
-                        extra,
-                        request.tags(),
-                        request.skipTags(),
-                        request.become()));
+        return PlaybookOptions.of(new PlanRequest(
+                request.playbooks().stream().map(this::resolvePath).toList(),
+                request.inventories().stream().map(this::resolvePath).toList(),
+                request.limit().map(this::behindAt),
+                extra,
+                request.tags(),
+                request.skipTags(),
+                request.become()));
     }
 
     /**
@@ -81,10 +76,9 @@ public record SavedPlan(Path file, Plan plan) {
      * refer to something else.
      */
     private void rejectPipes() throws Failure {
-        Optional<String> pipe =
-                Stream.concat(plan.asked().inventories().stream(), plan.asked().extra().stream())
-                        .filter(input -> input.matches("@?/dev/fd/[0-9]+"))
-                        .findFirst();
+        Optional<String> pipe = Stream.concat(plan.asked().inventories().stream(), plan.asked().extra().stream())
+                .filter(input -> input.matches("@?/dev/fd/[0-9]+"))
+                .findFirst();
         if (pipe.isPresent()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
@@ -95,7 +89,10 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     public List<Path> playbooks() {
-        return plan.asked().playbooks().stream().map(this::resolvePath).map(Path::of).toList();
+        return plan.asked().playbooks().stream()
+                .map(this::resolvePath)
+                .map(Path::of)
+                .toList();
     }
 
     private String behindAt(String argument) {
@@ -114,8 +111,9 @@ public record SavedPlan(Path file, Plan plan) {
                 .map(Plan.FileHash::path)
                 .filter(path -> Path.of(path).endsWith(Path.of(input).normalize()))
                 .findFirst()
-                .map(path ->
-                        Files.exists(Path.of(path)) ? path : shipped(Path.of(path)).orElse(path))
+                .map(path -> Files.exists(Path.of(path))
+                        ? path
+                        : shipped(Path.of(path)).orElse(path))
                 .orElse(input);
     }
 
@@ -138,7 +136,8 @@ public record SavedPlan(Path file, Plan plan) {
     public void check(Plan now, KnownSecrets secrets) throws Failure {
         List<String> differences = PlanDifference.of(plan, now, secrets);
         if (!differences.isEmpty()) {
-            List<String> shown = new ArrayList<>(differences.stream().limit(MAX_LINES).toList());
+            List<String> shown =
+                    new ArrayList<>(differences.stream().limit(MAX_LINES).toList());
             if (differences.size() > MAX_LINES) {
                 shown.add("… and " + (differences.size() - MAX_LINES) + " more");
             }

@@ -41,21 +41,19 @@ public record ShippedFiles(Optional<Path> home) {
             Path file = path;
             if (Files.isDirectory(path)) {
                 try (Stream<Path> files = Files.list(path)) {
-                    file =
-                            files.filter(f -> f.toString().endsWith(PLAYBOOK_SUFFIX))
-                                    .max(Path::compareTo)
-                                    .orElse(path);
+                    file = files.filter(f -> f.toString().endsWith(PLAYBOOK_SUFFIX))
+                            .max(Path::compareTo)
+                            .orElse(path);
                 }
             }
             if (Files.isDirectory(file)) {
                 return "";
             }
-            String comment =
-                    Files.readAllLines(file).stream()
-                            .map(COMMENT::matcher)
-                            .takeWhile(m -> m.matches() && !m.group(1).isBlank())
-                            .map(m -> m.group(1))
-                            .collect(Collectors.joining(" "));
+            String comment = Files.readAllLines(file).stream()
+                    .map(COMMENT::matcher)
+                    .takeWhile(m -> m.matches() && !m.group(1).isBlank())
+                    .map(m -> m.group(1))
+                    .collect(Collectors.joining(" "));
             return CLAUSE_END.split(comment, 2)[0];
         }
     }
@@ -64,10 +62,7 @@ public record ShippedFiles(Optional<Path> home) {
     public List<Item> playbooks() throws Failure {
         return list("playbooks").stream()
                 .filter(p -> p.toString().endsWith(PLAYBOOK_SUFFIX))
-                .map(p ->
-                        new Item(
-                                name(p).substring(0, name(p).length() - PLAYBOOK_SUFFIX.length()),
-                                p))
+                .map(p -> new Item(name(p).substring(0, name(p).length() - PLAYBOOK_SUFFIX.length()), p))
                 .toList();
     }
 
@@ -89,12 +84,9 @@ public record ShippedFiles(Optional<Path> home) {
     }
 
     private List<Path> list(String subdirectory) throws Failure {
-        Path directory =
-                home.orElseThrow(() ->
-                                Failure.of(Failure.Kind.USAGE, "cannot locate the shipped files")
-                                        .help(
-                                                "start rappel with bin/rappel, or with ./rappel in a checkout"))
-                        .resolve(subdirectory);
+        Path directory = home.orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "cannot locate the shipped files")
+                        .help("start rappel with bin/rappel, or with ./rappel in a checkout"))
+                .resolve(subdirectory);
         try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         } catch (IOException e) {

@@ -23,15 +23,11 @@ record StateDirectory(Path directory) {
     static StateDirectory of(Map<String, String> environment, String home) {
         Optional<String> configured =
                 Optional.ofNullable(environment.get("RAPPEL_STATE")).filter(s -> !s.isBlank());
-        Optional<Path> xdg =
-                Optional.ofNullable(environment.get("XDG_STATE_HOME"))
-                        .filter(s -> s.startsWith("/"))
-                        .map(s -> Path.of(s).resolve("rappel"));
+        Optional<Path> xdg = Optional.ofNullable(environment.get("XDG_STATE_HOME"))
+                .filter(s -> s.startsWith("/"))
+                .map(s -> Path.of(s).resolve("rappel"));
         return new StateDirectory(
-                configured
-                        .map(Path::of)
-                        .or(() -> xdg)
-                        .orElse(Path.of(home, ".local", "state", "rappel")));
+                configured.map(Path::of).or(() -> xdg).orElse(Path.of(home, ".local", "state", "rappel")));
     }
 
     static StateDirectory ofThisUser() {
@@ -51,9 +47,7 @@ record StateDirectory(Path directory) {
         try {
             Files.createDirectories(runs());
             Files.createDirectory(
-                    runDirectory,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
+                    runDirectory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             return runDirectory;
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot create " + runDirectory)

@@ -32,14 +32,11 @@ final class AnswerReader {
      *
      * @throws TimeoutException if no line arrives in time
      */
-    Optional<String> next(Optional<Duration> timeout)
-            throws InterruptedException, TimeoutException {
+    Optional<String> next(Optional<Duration> timeout) throws InterruptedException, TimeoutException {
         CompletableFuture<Optional<String>> line = new CompletableFuture<>();
         listen(line);
         try {
-            return timeout.isPresent()
-                    ? line.get(timeout.get().toMillis(), TimeUnit.MILLISECONDS)
-                    : line.get();
+            return timeout.isPresent() ? line.get(timeout.get().toMillis(), TimeUnit.MILLISECONDS) : line.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause());
         } finally {
@@ -69,8 +66,7 @@ final class AnswerReader {
     }
 
     /** Completes the active prompt. A line that arrives when no prompt is active is discarded. */
-    private synchronized void completePrompt(
-            Consumer<CompletableFuture<Optional<String>>> completion) {
+    private synchronized void completePrompt(Consumer<CompletableFuture<Optional<String>>> completion) {
         readerRunning = false;
         pendingAnswer.ifPresent(completion);
     }

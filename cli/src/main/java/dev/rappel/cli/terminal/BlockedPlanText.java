@@ -17,26 +17,21 @@ import java.util.SequencedSet;
  * affects all later tasks too.
  */
 public final class BlockedPlanText {
-    private final SequencedMap<PlannedOutcome.Blocked, SequencedSet<String>> hosts =
-            new LinkedHashMap<>();
+    private final SequencedMap<PlannedOutcome.Blocked, SequencedSet<String>> hosts = new LinkedHashMap<>();
     private final long otherBlockedTasks;
 
     private BlockedPlanText(Plan plan) {
-        List<TaskPlan> blocked =
-                plan.plays().stream()
-                        .flatMap(p -> p.tasks().stream())
-                        .filter(BlockedPlanText::isBlocked)
-                        .toList();
+        List<TaskPlan> blocked = plan.plays().stream()
+                .flatMap(p -> p.tasks().stream())
+                .filter(BlockedPlanText::isBlocked)
+                .toList();
         otherBlockedTasks = blocked.size() - 1L;
         blocked.getFirst().outlooks().stream()
-                .forEach(on ->
-                        on.turns()
-                                .forEach(outcome -> {
-                                    if (outcome instanceof PlannedOutcome.Blocked why) {
-                                        hosts.computeIfAbsent(why, _ -> new LinkedHashSet<>())
-                                                .add(on.host());
-                                    }
-                                }));
+                .forEach(on -> on.turns().forEach(outcome -> {
+                    if (outcome instanceof PlannedOutcome.Blocked why) {
+                        hosts.computeIfAbsent(why, _ -> new LinkedHashSet<>()).add(on.host());
+                    }
+                }));
     }
 
     private static boolean isBlocked(TaskPlan task) {
@@ -47,12 +42,11 @@ public final class BlockedPlanText {
 
     public static Failure of(Plan plan) {
         BlockedPlanText all = new BlockedPlanText(plan);
-        List<String> help =
-                all.hosts.keySet().stream()
-                        .map(PlannedOutcome.Blocked::help)
-                        .filter(h -> !h.isEmpty())
-                        .distinct()
-                        .toList();
+        List<String> help = all.hosts.keySet().stream()
+                .map(PlannedOutcome.Blocked::help)
+                .filter(h -> !h.isEmpty())
+                .distinct()
+                .toList();
         return Failure.of(Failure.Kind.REFUSED, "the plan is blocked; nothing was touched")
                 .why(String.join("\n", all.reasons()))
                 .help(String.join("\n", help));
@@ -63,10 +57,7 @@ public final class BlockedPlanText {
         hosts.entrySet().stream()
                 .map(e -> {
                     PlannedOutcome.Blocked blocked = e.getKey();
-                    String what =
-                            blocked.why().isEmpty()
-                                    ? blocked.what()
-                                    : blocked.what() + ": " + blocked.why();
+                    String what = blocked.why().isEmpty() ? blocked.what() : blocked.what() + ": " + blocked.why();
                     return String.join(", ", e.getValue()) + ": " + what;
                 })
                 .forEach(reasons::add);

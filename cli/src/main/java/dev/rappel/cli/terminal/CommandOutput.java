@@ -47,19 +47,17 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
     public void unreachable(SequencedMap<String, Failure> failures, int hosts, boolean continues) {
         if (json) {
             EventJson events = new EventJson(secrets);
-            failures.forEach((host, failure) ->
-                    line(events.write(new Event.HostLost(Instant.now(), host, failure))));
+            failures.forEach((host, failure) -> line(events.write(new Event.HostLost(Instant.now(), host, failure))));
             return;
         }
         new FailureText(OutputCapabilities.err(secrets)).together(failures).forEach(err::println);
-        err.println(
-                "rappel: "
-                        + failures.size()
-                        + " of "
-                        + hosts
-                        + (hosts == 1 ? " host" : " hosts")
-                        + " unreachable; "
-                        + (continues ? "continuing with the rest" : "nothing was changed"));
+        err.println("rappel: "
+                + failures.size()
+                + " of "
+                + hosts
+                + (hosts == 1 ? " host" : " hosts")
+                + " unreachable; "
+                + (continues ? "continuing with the rest" : "nothing was changed"));
         err.flush();
     }
 

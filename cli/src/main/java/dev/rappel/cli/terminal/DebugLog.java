@@ -71,16 +71,15 @@ public final class DebugLog implements AutoCloseable {
         public String doLayout(ILoggingEvent event) {
             String logger = event.getLoggerName();
             IThrowableProxy thrown = event.getThrowableProxy();
-            return secrets.mask(
-                    Instant.ofEpochMilli(event.getTimeStamp())
-                            + " "
-                            + event.getLevel()
-                            + " "
-                            + logger.substring(logger.lastIndexOf('.') + 1)
-                            + ": "
-                            + event.getFormattedMessage()
-                            + System.lineSeparator()
-                            + (thrown == null ? "" : ThrowableProxyUtil.asString(thrown)));
+            return secrets.mask(Instant.ofEpochMilli(event.getTimeStamp())
+                    + " "
+                    + event.getLevel()
+                    + " "
+                    + logger.substring(logger.lastIndexOf('.') + 1)
+                    + ": "
+                    + event.getFormattedMessage()
+                    + System.lineSeparator()
+                    + (thrown == null ? "" : ThrowableProxyUtil.asString(thrown)));
         }
     }
 }

@@ -20,16 +20,13 @@ final class InterruptibleInput<T> {
      */
     static <T> InterruptibleInput<T> of(Supplier<@Nullable T> reader) {
         InterruptibleInput<T> input = new InterruptibleInput<>();
-        Thread.ofPlatform()
-                .daemon()
-                .name("answer")
-                .start(() -> {
-                    try {
-                        input.typed.complete(Optional.ofNullable(reader.get()));
-                    } catch (RuntimeException | Error e) {
-                        input.typed.completeExceptionally(e);
-                    }
-                });
+        Thread.ofPlatform().daemon().name("answer").start(() -> {
+            try {
+                input.typed.complete(Optional.ofNullable(reader.get()));
+            } catch (RuntimeException | Error e) {
+                input.typed.completeExceptionally(e);
+            }
+        });
         return input;
     }
 

@@ -67,8 +67,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         this.backgroundStatus = backgroundStatus;
         this.fallback = fallback;
         // A platform thread: a virtual thread would pin its carrier on a frozen terminal.
-        this.ticker =
-                Thread.ofPlatform().daemon().name("live view").start(this::tickUntilInterrupted);
+        this.ticker = Thread.ofPlatform().daemon().name("live view").start(this::tickUntilInterrupted);
     }
 
     /**
@@ -87,15 +86,13 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         }
         try {
             // Leave Ctrl-C to the command's own handler, which stops the run at a safe point.
-            Terminal terminal =
-                    TerminalBuilder.builder()
-                            .system(true)
-                            .dumb(false)
-                            .systemOutput(TerminalBuilder.SystemOutput.SysOut)
-                            .nativeSignals(false)
-                            .build();
-            return Optional.of(
-                    new LiveRunView(terminal, style, verbose, backgroundStatus, fallback));
+            Terminal terminal = TerminalBuilder.builder()
+                    .system(true)
+                    .dumb(false)
+                    .systemOutput(TerminalBuilder.SystemOutput.SysOut)
+                    .nativeSignals(false)
+                    .build();
+            return Optional.of(new LiveRunView(terminal, style, verbose, backgroundStatus, fallback));
         } catch (IOException | IllegalStateException e) {
             return Optional.empty();
         }
@@ -106,9 +103,10 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         switch (event) {
             case Event.TaskStarted(var _, Event.TaskPlace place) -> running.put(place, new RunningTask());
             case Event.Progress(var _, Event.TaskPlace place, String what) ->
-                    running.computeIfAbsent(place, _ -> new RunningTask()).detail = what;
+                running.computeIfAbsent(place, _ -> new RunningTask()).detail = what;
             case Event.ActStarted e ->
-                    running.computeIfAbsent(e.place(), _ -> new RunningTask()).detail = e.act().line();
+                running.computeIfAbsent(e.place(), _ -> new RunningTask()).detail =
+                        e.act().line();
             case Event.TaskEnded e -> running.remove(e.place());
             case Event.TaskFailed e -> running.remove(e.place());
             case Event.RunEnded _ -> running.clear();
@@ -158,23 +156,17 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         int maxLines = Math.max(1, Math.min(MAX_LINES, terminal.getSize().getRows() - 3));
         running.forEach((place, task) -> {
             if (lines.size() < maxLines) {
-                lines.add(
-                        style.text(" ▸ ")
-                                + style.line(
-                                        place.host()
-                                                + "  "
-                                                + place.title()
-                                                + (task.detail.isEmpty() ? "" : ": " + task.detail))
-                                + "  "
-                                + OutputSanitizer.time(Duration.ofNanos(now - task.since)));
+                lines.add(style.text(" ▸ ")
+                        + style.line(
+                                place.host() + "  " + place.title() + (task.detail.isEmpty() ? "" : ": " + task.detail))
+                        + "  "
+                        + OutputSanitizer.time(Duration.ofNanos(now - task.since)));
             }
         });
         if (running.size() > maxLines) {
             lines.add(style.text("   … and " + (running.size() - maxLines) + " more"));
         }
-        backgroundStatus
-                .get()
-                .forEach((name, line) -> lines.add("   " + style.line(name + "  " + line)));
+        backgroundStatus.get().forEach((name, line) -> lines.add("   " + style.line(name + "  " + line)));
         show(lines);
     }
 

@@ -38,10 +38,9 @@ public final class SignalHandling {
         // In the background, because JLine takes longer to register its first handler than argument
         // parsing
         // takes. An earlier signal simply kills the process, which has not changed anything yet.
-        signals.listening =
-                CompletableFuture.runAsync(
-                        signals::listen,
-                        task -> Thread.ofPlatform().daemon().name("signals").start(task));
+        signals.listening = CompletableFuture.runAsync(
+                signals::listen,
+                task -> Thread.ofPlatform().daemon().name("signals").start(task));
         return signals;
     }
 
@@ -109,8 +108,7 @@ public final class SignalHandling {
         if (!changes.isEmpty()) {
             text.append("  why:  started but neither finished nor rolled back:\n");
             changes.forEach(line -> text.append("        ").append(line).append('\n'));
-            text.append(
-                            "  help: commands may still be running on these hosts; check them, then run again:")
+            text.append("  help: commands may still be running on these hosts; check them, then run again:")
                     .append(" rappel observes each host before changing it\n");
         }
         TimedWrite.attempt(() -> {

@@ -33,8 +33,7 @@ public final class TerminalPrompter implements Prompter {
     }
 
     @Override
-    public Optional<String> answer(String question, Optional<Duration> deadline)
-            throws InterruptedException {
+    public Optional<String> answer(String question, Optional<Duration> deadline) throws InterruptedException {
         promptLock.lockInterruptibly();
         live.ifPresent(LiveRunView::pause);
         Optional<String> typed = Optional.empty();

@@ -17,12 +17,10 @@ public final class TerminalQuestions {
 
     /** Reads a password without echoing it. */
     public static String password(String what) throws Failure, InterruptedException {
-        Console console =
-                terminal()
-                        .orElseThrow(() ->
-                                Failure.of(Failure.Kind.REFUSED, "cannot prompt for the " + what)
-                                        .why("there is no terminal")
-                                        .help("run the command in a terminal"));
+        Console console = terminal()
+                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "cannot prompt for the " + what)
+                        .why("there is no terminal")
+                        .help("run the command in a terminal"));
         return answer(InterruptibleInput.of(() -> console.readPassword("%s: ", what)))
                 .map(String::new)
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no password was entered"));
@@ -30,9 +28,8 @@ public final class TerminalQuestions {
 
     /** Asks a yes/no question; the default is no. */
     public static boolean confirm(Console console, String question) throws InterruptedException {
-        String answer =
-                answer(InterruptibleInput.of(() -> console.readLine("%s [y/N] ", question)))
-                        .orElse("");
+        String answer = answer(InterruptibleInput.of(() -> console.readLine("%s [y/N] ", question)))
+                .orElse("");
         return switch (answer.strip().toLowerCase(Locale.ROOT)) {
             case "y", "yes" -> true;
             default -> false;
@@ -60,12 +57,8 @@ public final class TerminalQuestions {
             Optional<Console> console = terminal();
             return console.isEmpty()
                     ? Optional.empty()
-                    : answer(
-                            InterruptibleInput.of(() ->
-                                    console.get()
-                                            .readPassword(
-                                                    "%spassphrase for %s: ",
-                                                    retry ? "incorrect passphrase; " : "", key)));
+                    : answer(InterruptibleInput.of(() -> console.get()
+                            .readPassword("%spassphrase for %s: ", retry ? "incorrect passphrase; " : "", key)));
         };
     }
 }

@@ -16,16 +16,14 @@ public final class TimedWrite {
     /** Runs the action and waits for it until the timeout, ignoring interrupts. */
     public static void attempt(Runnable action) {
         CompletableFuture<Void> finished = new CompletableFuture<>();
-        Thread.ofPlatform()
-                .daemon()
-                .name("timed write")
-                .start(() -> {
-                    try {
-                        action.run();
-                    } finally {
-                        finished.complete(null);
-                    }
-                });
-        finished.completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+        Thread.ofPlatform().daemon().name("timed write").start(() -> {
+            try {
+                action.run();
+            } finally {
+                finished.complete(null);
+            }
+        });
+        finished.completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 }

@@ -38,41 +38,38 @@ final class MessageTextAnalysis {
      * Accessors whose name means something else elsewhere: a task's title is the user's name for
      * it.
      */
-    private static final Set<String> SOURCES_BY_OWNER =
-            Set.of(
-                    "Diagnostic.title",
-                    "HostRange$Wrong.title",
-                    "ScalarConverter$Wrong.title",
-                    "Failure.toString",
-                    "Failure.evidence",
-                    "GuardVerdict$Allowed.warnings",
-                    "ClusterProblem.seen",
-                    "ProbeResult.seen",
-                    "Act.line",
-                    "StartedChange.line");
+    private static final Set<String> SOURCES_BY_OWNER = Set.of(
+            "Diagnostic.title",
+            "HostRange$Wrong.title",
+            "ScalarConverter$Wrong.title",
+            "Failure.toString",
+            "Failure.evidence",
+            "GuardVerdict$Allowed.warnings",
+            "ClusterProblem.seen",
+            "ProbeResult.seen",
+            "Act.line",
+            "StartedChange.line");
 
-    private static final Pattern TEXT_TYPE =
-            Pattern.compile("(\\(\\))?Ljava/(lang/String|util/Optional|util/List);");
+    private static final Pattern TEXT_TYPE = Pattern.compile("(\\(\\))?Ljava/(lang/String|util/Optional|util/List);");
 
     /** Library methods that turn text into a decision. A switch on a string calls two of them. */
-    private static final Set<String> SINKS =
-            Set.of(
-                    "contains",
-                    "containsKey",
-                    "containsAll",
-                    "startsWith",
-                    "endsWith",
-                    "equals",
-                    "equalsIgnoreCase",
-                    "contentEquals",
-                    "indexOf",
-                    "lastIndexOf",
-                    "regionMatches",
-                    "matches",
-                    "find",
-                    "lookingAt",
-                    "results",
-                    "hashCode");
+    private static final Set<String> SINKS = Set.of(
+            "contains",
+            "containsKey",
+            "containsAll",
+            "startsWith",
+            "endsWith",
+            "equals",
+            "equalsIgnoreCase",
+            "contentEquals",
+            "indexOf",
+            "lastIndexOf",
+            "regionMatches",
+            "matches",
+            "find",
+            "lookingAt",
+            "results",
+            "hashCode");
 
     /** For each method, what its result is derived from, and which parameters it inspects. */
     private final Map<Member, Taint> results = new HashMap<>();
@@ -120,21 +117,18 @@ final class MessageTextAnalysis {
         String owner = model.thisClass().asInternalName();
         return model.methods().stream()
                 .filter(method -> method.code().isPresent())
-                .map(method ->
-                        new MessageTextFlow(
-                                this,
-                                new Member(
-                                        owner,
-                                        method.methodName().stringValue(),
-                                        method.methodType().stringValue()),
-                                method));
+                .map(method -> new MessageTextFlow(
+                        this,
+                        new Member(
+                                owner,
+                                method.methodName().stringValue(),
+                                method.methodType().stringValue()),
+                        method));
     }
 
     Taint read(Member member) {
         boolean named =
-                member.isOurs()
-                        && (SOURCES.contains(member.name)
-                                || SOURCES_BY_OWNER.contains(member.toString()));
+                member.isOurs() && (SOURCES.contains(member.name) || SOURCES_BY_OWNER.contains(member.toString()));
         return named && TEXT_TYPE.matcher(member.descriptor).matches() ? Taint.MESSAGE : Taint.NONE;
     }
 
@@ -159,11 +153,9 @@ final class MessageTextAnalysis {
             inspect(caller, target, inspected.getOrDefault(target, Taint.NONE).given(arguments));
             return read(target).or(results.getOrDefault(target, Taint.NONE).given(arguments));
         }
-        Taint data =
-                Taint.union(
-                        arguments.stream()
-                                .filter(argument -> argument.lambda().isEmpty())
-                                .toList());
+        Taint data = Taint.union(arguments.stream()
+                .filter(argument -> argument.lambda().isEmpty())
+                .toList());
         if (SINKS.contains(target.name)) {
             inspect(caller, target, data);
         }
@@ -172,8 +164,7 @@ final class MessageTextAnalysis {
         for (Taint argument : arguments) {
             if (argument.lambda().isPresent()) {
                 Taint.Lambda lambda = argument.lambda().get();
-                List<Taint> passed =
-                        new ArrayList<>(Collections.nCopies(lambda.captured(), Taint.NONE));
+                List<Taint> passed = new ArrayList<>(Collections.nCopies(lambda.captured(), Taint.NONE));
                 passed.addAll(Collections.nCopies(2, data));
                 result = result.or(call(caller, lambda.body(), passed));
             }
@@ -182,9 +173,7 @@ final class MessageTextAnalysis {
     }
 
     Taint capture(MessageTextFlow caller, Member body, List<Taint> captured) {
-        return new Taint(
-                call(caller, body, captured).origins(),
-                Optional.of(new Taint.Lambda(body, captured.size())));
+        return new Taint(call(caller, body, captured).origins(), Optional.of(new Taint.Lambda(body, captured.size())));
     }
 
     private void inspect(MessageTextFlow caller, Member target, Taint value) {
@@ -192,9 +181,7 @@ final class MessageTextAnalysis {
         learn(inspected, method, value.origins() & ~Taint.MESSAGE.origins());
         if (value.isMessage()) {
             findings.computeIfAbsent(method.owner, _ -> new TreeSet<>())
-                    .add(
-                            "%s (line %d) decides on message text in %s"
-                                    .formatted(method, caller.line(), target));
+                    .add("%s (line %d) decides on message text in %s".formatted(method, caller.line(), target));
         }
     }
 }

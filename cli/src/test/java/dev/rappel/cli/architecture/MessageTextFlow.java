@@ -73,8 +73,7 @@ final class MessageTextFlow {
         }
     }
 
-    MessageTextFlow(
-            MessageTextAnalysis analysis, MessageTextAnalysis.Member method, MethodModel model) {
+    MessageTextFlow(MessageTextAnalysis analysis, MessageTextAnalysis.Member method, MethodModel model) {
         this.analysis = analysis;
         this.method = method;
         this.code = model.code().orElseThrow().elementList();
@@ -130,10 +129,7 @@ final class MessageTextFlow {
         frame = known.copy();
         for (ExceptionCatch block : handlers) {
             if (block.tryStart().equals(label) || block.tryEnd().equals(label)) {
-                targets.merge(
-                        block.handler(),
-                        new Frame(List.of(Taint.NONE), Map.copyOf(frame.locals)),
-                        Frame::merge);
+                targets.merge(block.handler(), new Frame(List.of(Taint.NONE), Map.copyOf(frame.locals)), Frame::merge);
             }
         }
     }
@@ -144,40 +140,32 @@ final class MessageTextFlow {
 
     private void execute(Instruction instruction) {
         switch (instruction) {
-            case LoadInstruction load ->
-                    push(load.typeKind(), frame.locals.getOrDefault(load.slot(), Taint.NONE));
+            case LoadInstruction load -> push(load.typeKind(), frame.locals.getOrDefault(load.slot(), Taint.NONE));
             case StoreInstruction store ->
-                    frame.locals.put(store.slot(), pop(store.typeKind().slotSize()));
+                frame.locals.put(store.slot(), pop(store.typeKind().slotSize()));
             case ConstantInstruction constant -> push(constant.typeKind(), Taint.NONE);
             case NewObjectInstruction _ -> push(TypeKind.REFERENCE, Taint.NONE);
-            case NewMultiArrayInstruction array ->
-                    push(TypeKind.REFERENCE, pop(array.dimensions()));
+            case NewMultiArrayInstruction array -> push(TypeKind.REFERENCE, pop(array.dimensions()));
             case ArrayLoadInstruction load -> push(load.typeKind(), pop(2));
             case ArrayStoreInstruction store -> {
                 Taint stored = pop(2 + store.typeKind().slotSize());
                 if (!frame.stack.isEmpty()) {
-                    push(
-                            TypeKind.REFERENCE,
-                            pop(1).or(stored)); // the array that is being filled, as for varargs
+                    push(TypeKind.REFERENCE, pop(1).or(stored)); // the array that is being filled, as for varargs
                 }
             }
             case ConvertInstruction convert ->
-                    push(convert.toType(), pop(convert.fromType().slotSize()));
+                push(convert.toType(), pop(convert.fromType().slotSize()));
             case OperatorInstruction operator -> operate(operator);
             case StackInstruction stack -> rearrange(stack.opcode());
             case MonitorInstruction _ -> pop(1);
             case FieldInstruction field -> access(field);
             case InvokeInstruction call -> {
-                var target =
-                        new MessageTextAnalysis.Member(
-                                call.owner().asInternalName(),
-                                call.name().stringValue(),
-                                call.type().stringValue());
-                List<Taint> arguments =
-                        popArguments(call.typeSymbol(), call.opcode() != Opcode.INVOKESTATIC);
-                push(
-                        TypeKind.from(call.typeSymbol().returnType()),
-                        analysis.call(this, target, arguments));
+                var target = new MessageTextAnalysis.Member(
+                        call.owner().asInternalName(),
+                        call.name().stringValue(),
+                        call.type().stringValue());
+                List<Taint> arguments = popArguments(call.typeSymbol(), call.opcode() != Opcode.INVOKESTATIC);
+                push(TypeKind.from(call.typeSymbol().returnType()), analysis.call(this, target, arguments));
             }
             case InvokeDynamicInstruction call -> link(call);
             case BranchInstruction branch -> {
@@ -224,15 +212,13 @@ final class MessageTextFlow {
             case DUP2 -> duplicate(2, 0);
             case DUP2_X1 -> duplicate(2, 1);
             case DUP2_X2 -> duplicate(2, 2);
-            default ->
-                    Collections.swap(frame.stack, frame.stack.size() - 1, frame.stack.size() - 2);
+            default -> Collections.swap(frame.stack, frame.stack.size() - 1, frame.stack.size() - 2);
         }
     }
 
     private void duplicate(int slots, int below) {
         int size = frame.stack.size();
-        frame.stack.addAll(
-                size - slots - below, List.copyOf(frame.stack.subList(size - slots, size)));
+        frame.stack.addAll(size - slots - below, List.copyOf(frame.stack.subList(size - slots, size)));
     }
 
     private void access(FieldInstruction field) {
@@ -242,11 +228,10 @@ final class MessageTextFlow {
         if (opcode == Opcode.PUTFIELD || opcode == Opcode.PUTSTATIC) {
             pop(kind.slotSize());
         } else {
-            var member =
-                    new MessageTextAnalysis.Member(
-                            field.owner().asInternalName(),
-                            field.name().stringValue(),
-                            field.type().stringValue());
+            var member = new MessageTextAnalysis.Member(
+                    field.owner().asInternalName(),
+                    field.name().stringValue(),
+                    field.type().stringValue());
             push(kind, analysis.read(member));
         }
     }
@@ -258,11 +243,8 @@ final class MessageTextFlow {
         if (call.bootstrapMethod().owner().displayName().equals("LambdaMetafactory")) {
             var handle = (DirectMethodHandleDesc) call.bootstrapArgs().get(1);
             String owner = handle.owner().descriptorString();
-            var body =
-                    new MessageTextAnalysis.Member(
-                            owner.substring(1, owner.length() - 1),
-                            handle.methodName(),
-                            handle.lookupDescriptor());
+            var body = new MessageTextAnalysis.Member(
+                    owner.substring(1, owner.length() - 1), handle.methodName(), handle.lookupDescriptor());
             result = analysis.capture(this, body, captured);
         }
         push(TypeKind.from(call.typeSymbol().returnType()), result);
@@ -280,9 +262,7 @@ final class MessageTextFlow {
     }
 
     private void push(TypeKind kind, Taint taint) {
-        frame.stack.addAll(
-                Collections.nCopies(
-                        kind.slotSize(), kind == TypeKind.REFERENCE ? taint : Taint.NONE));
+        frame.stack.addAll(Collections.nCopies(kind.slotSize(), kind == TypeKind.REFERENCE ? taint : Taint.NONE));
     }
 
     private Taint pop(int slots) {

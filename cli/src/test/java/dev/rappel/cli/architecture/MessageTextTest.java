@@ -33,31 +33,26 @@ import org.junit.jupiter.api.Test;
 /** Wording may change at any time, so only views look into messages. Everything else uses types. */
 final class MessageTextTest {
     /** The views, and three classes that only affect how a message is presented. */
-    private static final DescribedPredicate<JavaClass> VIEWS =
-            resideInAnyPackage("dev.rappel.engine.report..")
-                    // Searches any text for secrets.
-                    .or(simpleName("SecretMasker"))
-                    // Writes "and 2 others" for hosts whose failures read the same.
-                    .or(simpleName("HostFailure"))
-                    // Puts the caret at the argument that a diagnostic names.
-                    .or(simpleName("ArgumentValueCheck"));
+    private static final DescribedPredicate<JavaClass> VIEWS = resideInAnyPackage("dev.rappel.engine.report..")
+            // Searches any text for secrets.
+            .or(simpleName("SecretMasker"))
+            // Writes "and 2 others" for hosts whose failures read the same.
+            .or(simpleName("HostFailure"))
+            // Puts the caret at the argument that a diagnostic names.
+            .or(simpleName("ArgumentValueCheck"));
 
     @Test
     void only_views_read_message_text() {
 
-        JavaClasses all =
-                ArchConfiguration.withThreadLocalScope(configuration -> {
-                    configuration.setResolveMissingDependenciesFromClassPath(false);
-                    return new ClassFileImporter()
-                            .withImportOption(new ImportOption.DoNotIncludeTests())
-                            .importPackages("dev.rappel");
-                });
+        JavaClasses all = ArchConfiguration.withThreadLocalScope(configuration -> {
+            configuration.setResolveMissingDependenciesFromClassPath(false);
+            return new ClassFileImporter()
+                    .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .importPackages("dev.rappel");
+        });
 
         assertThat(all.stream().map(JavaClass::getPackageName))
-                .contains(
-                        "dev.rappel.engine.run",
-                        "dev.rappel.modules.etcd.restore",
-                        "dev.rappel.cli");
+                .contains("dev.rappel.engine.run", "dev.rappel.modules.etcd.restore", "dev.rappel.cli");
         rule().check(all);
     }
 
@@ -68,8 +63,7 @@ final class MessageTextTest {
                 .filteredOn(method -> !Modifier.isPrivate(method.getModifiers()))
                 .extracting(Method::getName)
                 .isNotEmpty()
-                .allSatisfy(name ->
-                        assertThat(found).anyMatch(line -> line.contains("." + name + " ")));
+                .allSatisfy(name -> assertThat(found).anyMatch(line -> line.contains("." + name + " ")));
     }
 
     @Test
@@ -104,8 +98,7 @@ final class MessageTextTest {
 
         @Override
         public void check(JavaClass type, ConditionEvents events) {
-            analysis.findingsIn(type)
-                    .forEach(finding -> events.add(SimpleConditionEvent.violated(type, finding)));
+            analysis.findingsIn(type).forEach(finding -> events.add(SimpleConditionEvent.violated(type, finding)));
         }
     }
 
@@ -153,7 +146,9 @@ final class MessageTextTest {
         }
 
         boolean inALambda(Optional<Failure> failure) {
-            return failure.map(Failure::why).filter(text -> text.contains("no leader")).isPresent();
+            return failure.map(Failure::why)
+                    .filter(text -> text.contains("no leader"))
+                    .isPresent();
         }
 
         boolean throughHelpers(Failure failure) {

@@ -15,22 +15,53 @@ import java.util.Set;
 /** Packages with subpackages export only the listed types. Their other types are public only for the subpackages. */
 @AnalyzeClasses(packages = "dev.rappel", importOptions = ImportOption.DoNotIncludeTests.class)
 final class PackageBoundariesTest {
-@ArchTest static final ArchRule playbook = boundary("engine.playbook", "BecomeSettings ConditionalInclude DocumentKind ExtraVariables Play PlayNames Playbook PlaybookContext PlaybookErrorCode PlaybookReader PlaybookSchema RetrySettings Strategy TagSelection Task TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");
+    @ArchTest
+    static final ArchRule playbook = boundary(
+            "engine.playbook",
+            "BecomeSettings ConditionalInclude DocumentKind ExtraVariables Play PlayNames Playbook PlaybookContext"
+                    + " PlaybookErrorCode PlaybookReader PlaybookSchema RetrySettings Strategy TagSelection Task"
+                    + " TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");
 
-@ArchTest static final ArchRule ssh = boundary("engine.ssh", "HostConnections KeyPassphraseSource SshTarget");
+    @ArchTest
+    static final ArchRule ssh = boundary("engine.ssh", "HostConnections KeyPassphraseSource SshTarget");
 
-@ArchTest static final ArchRule file = boundary("modules.file", "BlockinfileModule CopyModule FileModule FileSpecs GetUrlModule LineinfileModule PlannedLink StatModule TemplateModule UnarchiveModule");
+    @ArchTest
+    static final ArchRule file = boundary(
+            "modules.file",
+            "BlockinfileModule CopyModule FileModule FileSpecs GetUrlModule LineinfileModule PlannedLink StatModule"
+                    + " TemplateModule UnarchiveModule");
 
-@ArchTest static final ArchRule etcd_host = boundary("modules.etcd.host", "ArchiveArchitectureReader ArchiveVersionReader ConfigFileInstaller ConfigValidator CrashLoopWatch DataMountCheck DiscoveredMember HostProblem LocalReleaseCache MemberDiscovery MemberModules MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts OutageRestart PackagedBinary PeerConnections PeerHandshake RestartGuard RevocationListCheck RollbackCompatibilityCheck RollbackVersion StartupFilesCheck StartupPlacesCheck UnreadableWalEntries V2KeysCheck VersionChangeCheck");
+    @ArchTest
+    static final ArchRule etcd_host = boundary(
+            "modules.etcd.host",
+            "ArchiveArchitectureReader ArchiveVersionReader ConfigFileInstaller ConfigValidator CrashLoopWatch"
+                    + " DataMountCheck DiscoveredMember HostProblem LocalReleaseCache MemberDiscovery MemberModules"
+                    + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
+                    + " OutageRestart PackagedBinary PeerConnections PeerHandshake RestartGuard RevocationListCheck"
+                    + " RollbackCompatibilityCheck RollbackVersion StartupFilesCheck StartupPlacesCheck"
+                    + " UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 
-@ArchTest static final ArchRule cli = boundary("cli", "");
+    @ArchTest
+    static final ArchRule cli = boundary("cli", "");
 
-/** @param exported simple names, separated by spaces; each includes its nested types */
-private static ArchRule boundary(String name, String exported) {
- String root = "dev.rappel." + name;
- Set<String> api = Set.of(exported.split(" "));
- DescribedPredicate<JavaClass> internal = DescribedPredicate.describe("are internal to " + root, type -> (type.getPackageName() + ".").startsWith(root + ".") && !api.contains(outermost(type).getSimpleName()));
- return CompositeArchRule.of(noClasses().that().resideOutsideOfPackage(root + "..").should().dependOnClassesThat(internal).allowEmptyShould(true)).and(slices().matching(root + ".(*)..").should().beFreeOfCycles()); }
+    /** @param exported simple names, separated by spaces; each includes its nested types */
+    private static ArchRule boundary(String name, String exported) {
+        String root = "dev.rappel." + name;
+        Set<String> api = Set.of(exported.split(" "));
+        DescribedPredicate<JavaClass> internal = DescribedPredicate.describe(
+                "are internal to " + root,
+                type -> (type.getPackageName() + ".").startsWith(root + ".")
+                        && !api.contains(outermost(type).getSimpleName()));
+        return CompositeArchRule.of(noClasses()
+                        .that()
+                        .resideOutsideOfPackage(root + "..")
+                        .should()
+                        .dependOnClassesThat(internal)
+                        .allowEmptyShould(true))
+                .and(slices().matching(root + ".(*)..").should().beFreeOfCycles());
+    }
 
-private static JavaClass outermost(JavaClass type) { return type.getEnclosingClass().map(PackageBoundariesTest::outermost).orElse(type.getBaseComponentType()); }
+    private static JavaClass outermost(JavaClass type) {
+        return type.getEnclosingClass().map(PackageBoundariesTest::outermost).orElse(type.getBaseComponentType());
+    }
 }

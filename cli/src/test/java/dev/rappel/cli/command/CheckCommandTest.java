@@ -55,16 +55,14 @@ final class CheckCommandTest {
             cases = files.filter(f -> f.toString().endsWith(".yml")).sorted().toList();
         }
         assertThat(cases).hasSizeGreaterThan(40);
-        return cases.stream()
-                .map(c -> DynamicTest.dynamicTest(c.getFileName().toString(), () -> golden(c)));
+        return cases.stream().map(c -> DynamicTest.dynamicTest(c.getFileName().toString(), () -> golden(c)));
     }
 
     private static void golden(Path playbook) throws IOException {
         String first = Files.readAllLines(playbook).getFirst();
-        String[] more =
-                first.startsWith("# args: ")
-                        ? first.substring("# args: ".length()).split(" ")
-                        : new String[0];
+        String[] more = first.startsWith("# args: ")
+                ? first.substring("# args: ".length()).split(" ")
+                : new String[0];
         Answer answer = check(playbook, more);
         String said = "exit " + answer.code() + "\n" + answer.out() + answer.err();
         Path expected = Path.of(playbook.toString().replaceAll("yml$", "txt"));
@@ -79,11 +77,10 @@ final class CheckCommandTest {
     void twenty_mistakes_give_twenty_diagnostics_with_positions() {
         Answer answer = check(CASES.resolve("twenty-mistakes.yml"));
         assertThat(answer.code()).isEqualTo(65);
-        long positions =
-                Pattern.compile("^ *--> .*\\.yml:\\d+:\\d+$", Pattern.MULTILINE)
-                        .matcher(answer.err())
-                        .results()
-                        .count();
+        long positions = Pattern.compile("^ *--> .*\\.yml:\\d+:\\d+$", Pattern.MULTILINE)
+                .matcher(answer.err())
+                .results()
+                .count();
         assertThat(positions).isGreaterThanOrEqualTo(20);
     }
 
@@ -98,23 +95,21 @@ final class CheckCommandTest {
 
     @Test
     void the_example_playbook_is_in_order() {
-        Answer answer =
-                rappel(
-                        "check",
-                        EXAMPLE.resolve("roll.yml").toString(),
-                        "-i",
-                        EXAMPLE.resolve("hosts.yml").toString());
+        Answer answer = rappel(
+                "check",
+                EXAMPLE.resolve("roll.yml").toString(),
+                "-i",
+                EXAMPLE.resolve("hosts.yml").toString());
         assertThat(answer.err()).isEmpty();
         assertThat(answer.out()).isEqualTo("ok: 3 plays, 8 tasks, 3 hosts\n");
         assertThat(answer.code()).isZero();
     }
 
     @Test
-    void an_inventory_and_a_file_of_variables_are_told_by_what_they_hold(@TempDir Path folder)
-            throws IOException {
+    void an_inventory_and_a_file_of_variables_are_told_by_what_they_hold(@TempDir Path folder) throws IOException {
         Path variables = Files.writeString(folder.resolve("some.yml"), "port: 80\n");
-        Answer answer =
-                rappel("check", variables.toString(), FOLDER.resolve("hosts.ini").toString());
+        Answer answer = rappel(
+                "check", variables.toString(), FOLDER.resolve("hosts.ini").toString());
         assertThat(answer.err()).isEmpty();
         assertThat(answer.out())
                 .startsWith("ok: 4 hosts, ")
@@ -149,29 +144,26 @@ final class CheckCommandTest {
         Answer answer = check(CASES.resolve("not-on-every-host.yml"), "-e", "@" + file);
         assertThat(answer.err()).isEmpty();
         assertThat(answer.code()).isZero();
-        assertThat(check(CASES.resolve("not-on-every-host.yml"), "-e", "@" + folder).err())
+        assertThat(check(CASES.resolve("not-on-every-host.yml"), "-e", "@" + folder)
+                        .err())
                 .contains("R0102")
                 .doesNotContain("\tat ");
     }
 
     @Test
-    void how_hosts_are_reached_is_checked_and_a_mistake_of_a_group_is_said_once(
-            @TempDir Path folder) throws IOException {
-        String hosts =
-                Files.writeString(
-                                folder.resolve("hosts.ini"),
-                                """
-                                [web]
-                                w1
-                                w2 ansible_become=maybe
-                                w3
-                                [web:vars]
-                                ansible_port=99999
-                                ansible_host="{{ address }}"
-                                [control]
-                                localhost ansible_connection=local
-                                """)
-                        .toString();
+    void how_hosts_are_reached_is_checked_and_a_mistake_of_a_group_is_said_once(@TempDir Path folder)
+            throws IOException {
+        String hosts = Files.writeString(folder.resolve("hosts.ini"), """
+            [web]
+            w1
+            w2 ansible_become=maybe
+            w3
+            [web:vars]
+            ansible_port=99999
+            ansible_host="{{ address }}"
+            [control]
+            localhost ansible_connection=local
+            """).toString();
         Answer alone = rappel("check", hosts);
         assertThat(alone.code()).isEqualTo(65);
         assertThat(alone.err())
@@ -179,29 +171,27 @@ final class CheckCommandTest {
                 .contains("hosts.ini:6:1", "also affects 2 more hosts")
                 .containsOnlyOnce("error[R0225]")
                 .endsWith("\n2 errors in 1 file\n");
-        String web =
-                Files.writeString(
-                                folder.resolve("web.yml"),
-                                "- hosts: web\n  vars: {ansible_port: 22}\n  tasks: []\n")
-                        .toString();
-        assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_become=no").code()).isZero();
+        String web = Files.writeString(
+                        folder.resolve("web.yml"), "- hosts: web\n  vars: {ansible_port: 22}\n  tasks: []\n")
+                .toString();
+        assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_become=no").code())
+                .isZero();
         assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_port=x").err())
                 .contains("-e:1:1")
                 .containsOnlyOnce("error[R0209]");
-        String all =
-                Files.writeString(folder.resolve("all.yml"), "- hosts: all\n  tasks: []\n")
-                        .toString();
+        String all = Files.writeString(folder.resolve("all.yml"), "- hosts: all\n  tasks: []\n")
+                .toString();
         assertThat(rappel("check", all, "-i", hosts).err())
                 .contains("error[R0226]: `ansible_connection` of host `localhost`");
     }
 
     @Test
     void an_inventory_that_is_not_there_is_said_once() {
-        Answer answer =
-                rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "nowhere.yml");
+        Answer answer = rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "nowhere.yml");
         assertThat(answer.code()).isEqualTo(65);
         assertThat(answer.err()).contains("error[R0201]").doesNotContain("no host");
-        assertThat(rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "").err())
+        assertThat(rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "")
+                        .err())
                 .contains("error[R0201]: empty inventory path");
     }
 
@@ -221,8 +211,7 @@ final class CheckCommandTest {
 
     @Test
     void an_inventory_that_cannot_be_read_is_one_mistake() {
-        Answer answer =
-                rappel("check", CASES.resolve("not-on-every-host.yml").toString(), "-i", "nowhere");
+        Answer answer = rappel("check", CASES.resolve("not-on-every-host.yml").toString(), "-i", "nowhere");
         assertThat(answer.code()).isEqualTo(65);
         assertThat(answer.err()).contains("R0201").doesNotContain("R0234").doesNotContain("R0336");
     }

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class InventoryCommandTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private String hosts = "";
@@ -30,7 +32,8 @@ final class InventoryCommandTest {
 
     @Test
     void a_pattern_lists_one_host_a_line() {
-        assertThat(run("inventory", "-i", hosts, "--list-hosts", "db:web", "-l", "!w1")).isZero();
+        assertThat(run("inventory", "-i", hosts, "--list-hosts", "db:web", "-l", "!w1"))
+                .isZero();
         assertThat(out.toString()).isEqualTo("d1\nw2\n");
         assertThat(err.toString()).isEmpty();
     }
@@ -89,7 +92,8 @@ final class InventoryCommandTest {
         assertThat(run("inventory", "-i", hosts, "--list-hosts", "all", "-l", "@" + limit))
                 .isZero();
         assertThat(out.toString()).isEqualTo("w2\n");
-        assertThat(run("inventory", "-i", hosts, "--list-hosts", "all", "-l", "@")).isEqualTo(65);
+        assertThat(run("inventory", "-i", hosts, "--list-hosts", "all", "-l", "@"))
+                .isEqualTo(65);
         assertThat(err.toString()).contains("error[R0236]: `@` is not a valid file name");
     }
 
@@ -102,19 +106,17 @@ final class InventoryCommandTest {
 
     @Test
     void without_a_locale_non_ascii_paths_get_a_clear_error() throws Exception {
-        for (String[] words :
-                new String[][] {
-                    {"inventory", "-i", "h\u00f6,", "--list"},
-                    {"inventory", "-i", hosts, "--list", "-l", "@h\u00f6"},
-                    {"check", "h\u00f6.yml"},
-                    {"check", hosts, "-e", "@h\u00f6.yml"}
-                }) {
+        for (String[] words : new String[][] {
+            {"inventory", "-i", "h\u00f6,", "--list"},
+            {"inventory", "-i", hosts, "--list", "-l", "@h\u00f6"},
+            {"check", "h\u00f6.yml"},
+            {"check", hosts, "-e", "@h\u00f6.yml"}
+        }) {
             // The shell gives the bytes; this JVM may have a locale of its own.
-            LocalCommand.Result result =
-                    LocalCommand.of(RappelProcess.commandLine(words))
-                            .with("LC_ALL", "C")
-                            .within(Duration.ofMinutes(2))
-                            .run();
+            LocalCommand.Result result = LocalCommand.of(RappelProcess.commandLine(words))
+                    .with("LC_ALL", "C")
+                    .within(Duration.ofMinutes(2))
+                    .run();
             assertThat(result.status()).as(result.err()).isIn(64, 65);
             assertThat(result.err()).doesNotContain("internal error").doesNotContain("\tat ");
         }

@@ -63,7 +63,8 @@ final class ModulesCommandTest {
     @Test
     void text_keeps_to_the_width_and_hangs_under_its_name() {
         String page = page(Modules.installed().find("copy").orElseThrow());
-        assertThat(page.lines().filter(l -> !l.startsWith("    ") && l.length() > 80)).isEmpty();
+        assertThat(page.lines().filter(l -> !l.startsWith("    ") && l.length() > 80))
+                .isEmpty();
         assertThat(page).startsWith("copy\n").contains("  dest  a string; required\n");
     }
 }

@@ -19,24 +19,15 @@ import org.junit.jupiter.api.Test;
 final class PlanCommandTest {
     private static final PlannedOutcome SAME = new PlannedOutcome.Same();
     private static final PlannedOutcome LATER = new PlannedOutcome.Later("earlier tasks");
-    private static final PlannedOutcome BLOCKED =
-            new PlannedOutcome.Blocked("a file", "it is not there", "");
+    private static final PlannedOutcome BLOCKED = new PlannedOutcome.Blocked("a file", "it is not there", "");
 
     private static ExitCode code(boolean detailed, PlannedOutcome... outlooks) {
         TaskPlan.HostOutlook host = new TaskPlan.HostOutlook("h1", List.of(outlooks));
         TaskPlan task = new TaskPlan(0, "A task", "command", "p.yml:1:1", List.of(host));
         PlayPlan play = new PlayPlan(0, "all", "", false, List.of("h1"), List.of(task));
         PlanRequest asked =
-                new PlanRequest(
-                        List.of("p.yml"),
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false);
-        return PlanCommand.code(
-                new Plan("7K3", Instant.EPOCH, asked, List.of(), List.of(play)), detailed);
+                new PlanRequest(List.of("p.yml"), List.of(), Optional.empty(), List.of(), List.of(), List.of(), false);
+        return PlanCommand.code(new Plan("7K3", Instant.EPOCH, asked, List.of(), List.of(play)), detailed);
     }
 
     private static PlannedOutcome act(Act.Kind kind) {

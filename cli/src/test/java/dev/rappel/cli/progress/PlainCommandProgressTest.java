@@ -55,8 +55,7 @@ final class PlainCommandProgressTest {
     void minutes_are_shown_as_minutes_and_plain_charsets_get_plain_signs() {
         StepLineFormat plain = new StepLineFormat(true);
 
-        assertThat(plain.done("build", "", Duration.ofSeconds(125).toNanos()))
-                .isEqualTo(" ok build  2m05s");
+        assertThat(plain.done("build", "", Duration.ofSeconds(125).toNanos())).isEqualTo(" ok build  2m05s");
     }
 
     private void pass(Duration time) {

@@ -13,80 +13,59 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Host settings that are known before any host is contacted. */
 final class ConnectionSettingsByHostTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
-    void a_variable_that_the_play_calls_secret_is_masked_wherever_its_value_comes_from()
-            throws Exception {
-        Path hosts =
-                Files.writeString(
-                        folder.resolve("hosts.ini"),
-                        "[app]\na\n[app:vars]\ntoken=from-the-inventory\nport=8080\n");
-        Path playbook =
-                Files.writeString(
-                        folder.resolve("p.yml"),
-                        """
-                        - hosts: app
-                          secrets: [db_password, token]
-                          tasks:
-                            - debug: {msg: "{{db_password}} {{token}} {{port}}"}
-                        """);
-        PlaybookOptions options =
-                PlaybookOptions.of(
-                        new InventoryOptions(
-                                List.of(hosts.toString()),
-                                List.of("db_password=hunter2xyz"),
-                                Optional.empty()));
+    void a_variable_that_the_play_calls_secret_is_masked_wherever_its_value_comes_from() throws Exception {
+        Path hosts = Files.writeString(
+                folder.resolve("hosts.ini"), "[app]\na\n[app:vars]\ntoken=from-the-inventory\nport=8080\n");
+        Path playbook = Files.writeString(folder.resolve("p.yml"), """
+            - hosts: app
+              secrets: [db_password, token]
+              tasks:
+                - debug: {msg: "{{db_password}} {{token}} {{port}}"}
+            """);
+        PlaybookOptions options = PlaybookOptions.of(
+                new InventoryOptions(List.of(hosts.toString()), List.of("db_password=hunter2xyz"), Optional.empty()));
         LoadedPlaybooks reading = LoadedPlaybooks.of(List.of(playbook), options);
         assertThat(reading.problems().sorted()).isEmpty();
         KnownSecrets secrets = new KnownSecrets();
-        ConnectionSettingsByHost _ =
-                ConnectionSettingsByHost.of(
-                        reading,
-                        reading.request().inventory().orElseThrow(),
-                        secrets,
-                        new DiagnosticCollector());
+        ConnectionSettingsByHost _ = ConnectionSettingsByHost.of(
+                reading, reading.request().inventory().orElseThrow(), secrets, new DiagnosticCollector());
         assertThat(secrets.mask("db_password=hunter2xyz from-the-inventory 8080"))
                 .isEqualTo("db_password=•••••• •••••• 8080");
     }
 
-    private ConnectionSettingsByHost of(
-            String inventory, String playbook, DiagnosticCollector problems) throws Exception {
+    private ConnectionSettingsByHost of(String inventory, String playbook, DiagnosticCollector problems)
+            throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts.ini"), inventory);
         Path file = Files.writeString(folder.resolve("p.yml"), playbook);
-        LoadedPlaybooks reading =
-                LoadedPlaybooks.of(
-                        List.of(file),
-                        PlaybookOptions.of(
-                                new InventoryOptions(
-                                        List.of(hosts.toString()), List.of(), Optional.empty())));
+        LoadedPlaybooks reading = LoadedPlaybooks.of(
+                List.of(file),
+                PlaybookOptions.of(new InventoryOptions(List.of(hosts.toString()), List.of(), Optional.empty())));
         assertThat(reading.problems().sorted()).isEmpty();
         return ConnectionSettingsByHost.of(
                 reading, reading.request().inventory().orElseThrow(), new KnownSecrets(), problems);
     }
 
-    private static final String DELEGATED =
-            """
-            - hosts: app
-              vars: {balancer: lb}
-              tasks:
-                - command: uptime
-                  delegate_to: "{{balancer}}"
-            """;
+    private static final String DELEGATED = """
+        - hosts: app
+          vars: {balancer: lb}
+          tasks:
+            - command: uptime
+              delegate_to: "{{balancer}}"
+        """;
 
     @Test
     void a_host_that_tasks_are_delegated_to_is_reached_as_its_variables_say() throws Exception {
         DiagnosticCollector problems = new DiagnosticCollector();
-        ConnectionSettingsByHost connections =
-                of(
-                        """
-                        [app]
-                        a
-                        [other]
-                        lb ansible_host="{{lb_ip}}" ansible_user="{{deploy}}" lb_ip=10.0.0.9 deploy=d
-                        """,
-                        DELEGATED,
-                        problems);
+        ConnectionSettingsByHost connections = of("""
+            [app]
+            a
+            [other]
+            lb ansible_host="{{lb_ip}}" ansible_user="{{deploy}}" lb_ip=10.0.0.9 deploy=d
+            """, DELEGATED, problems);
         assertThat(problems.sorted()).isEmpty();
         assertThat(connections.used()).containsExactly("a", "lb");
         assertThat(connections.all().get("lb"))
@@ -97,18 +76,14 @@ final class ConnectionSettingsByHostTest {
     @Test
     void a_jump_host_may_come_from_another_host_s_variables() throws Exception {
         DiagnosticCollector problems = new DiagnosticCollector();
-        ConnectionSettingsByHost connections =
-                of(
-                        """
-                        [app]
-                        a ansible_user="{{ login | default('ubuntu') }}"
-                        [app:vars]
-                        ansible_ssh_common_args="-J {{ hostvars[groups['bastion'][0]].ansible_host }}"
-                        [bastion]
-                        gate ansible_host=10.0.0.1
-                        """,
-                        "- hosts: app\n  tasks:\n    - command: uptime\n",
-                        problems);
+        ConnectionSettingsByHost connections = of("""
+            [app]
+            a ansible_user="{{ login | default('ubuntu') }}"
+            [app:vars]
+            ansible_ssh_common_args="-J {{ hostvars[groups['bastion'][0]].ansible_host }}"
+            [bastion]
+            gate ansible_host=10.0.0.1
+            """, "- hosts: app\n  tasks:\n    - command: uptime\n", problems);
         assertThat(problems.sorted()).isEmpty();
         assertThat(connections.all().get("a"))
                 .satisfies(a -> assertThat(a.arguments()).containsExactly("-J", "10.0.0.1"))
@@ -125,17 +100,14 @@ final class ConnectionSettingsByHostTest {
     @Test
     void a_possible_delegate_with_an_unresolved_address_is_skipped() throws Exception {
         ConnectionSettingsByHost connections =
-                of(
-                        "[app]\na\n[other]\nlb ansible_host=\"{{lb_ip}}\"\nlb2\n",
-                        """
-                        - hosts: app
-                          tasks:
-                            - command: {cmd: cat /balancer, read_only: true}
-                              register: balancer
-                            - command: uptime
-                              delegate_to: "{{balancer.stdout}}"
-                        """,
-                        new DiagnosticCollector());
+                of("[app]\na\n[other]\nlb ansible_host=\"{{lb_ip}}\"\nlb2\n", """
+                    - hosts: app
+                      tasks:
+                        - command: {cmd: cat /balancer, read_only: true}
+                          register: balancer
+                        - command: uptime
+                          delegate_to: "{{balancer.stdout}}"
+                    """, new DiagnosticCollector());
         assertThat(connections.used()).containsExactly("a");
         assertThat(connections.all()).containsOnlyKeys("a", "lb2");
     }

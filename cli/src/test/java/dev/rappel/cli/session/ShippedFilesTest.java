@@ -14,7 +14,8 @@ final class ShippedFilesTest {
 
     private final ShippedFiles shipped = new ShippedFiles(Optional.of(HOME));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void every_shipped_file_has_a_summary() throws Exception {

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ShippedPlaybooksTest {
     private static final Path PLAYBOOKS = Path.of("..", "playbooks");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** Repeating the options of another command must not send a cluster the other way. */
     @ParameterizedTest
@@ -43,21 +44,19 @@ final class ShippedPlaybooksTest {
         "etcd-upgrade-3.5-to-3.6.yml, 3.6.17, 3.5.33",
         "etcd-upgrade-3.6-to-3.7.yml, 3.7.4, 3.6.17"
     })
-    void each_goes_only_to_the_minor_in_its_name(String playbook, String right, String wrong)
-            throws Exception {
+    void each_goes_only_to_the_minor_in_its_name(String playbook, String right, String wrong) throws Exception {
         assertThat(first(playbook, right)).isEqualTo(new PlannedOutcome.Same());
         assertThat(first(playbook, wrong)).isInstanceOf(PlannedOutcome.Blocked.class);
     }
 
     @Test
     void run_once_is_only_used_deliberately() throws IOException {
-        Inventory cluster =
-                InventoryReader.read(
-                        new SourceText("hosts.ini", "[etcd]\none\ntwo\nthree\n"),
-                        new DiagnosticCollector());
+        Inventory cluster = InventoryReader.read(
+                new SourceText("hosts.ini", "[etcd]\none\ntwo\nthree\n"), new DiagnosticCollector());
         PlaybookContext request = PlaybookContext.of(Modules.installed()).with(cluster);
         try (Stream<Path> files = Files.list(PLAYBOOKS)) {
-            List<Path> playbooks = files.filter(f -> f.toString().endsWith(".yml")).toList();
+            List<Path> playbooks =
+                    files.filter(f -> f.toString().endsWith(".yml")).toList();
             assertThat(playbooks).hasSizeGreaterThan(5);
             for (Path playbook : playbooks) {
                 DiagnosticCollector problems = new DiagnosticCollector();
@@ -72,26 +71,22 @@ final class ShippedPlaybooksTest {
     /** The planned outcome of the first task with that target, on a machine without etcd. */
     private PlannedOutcome first(String playbook, String target) throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[etcd]\none\n");
-        PlaybookOptions options =
-                PlaybookOptions.of(
-                        new InventoryOptions(
-                                List.of(hosts.toString()),
-                                List.of("etcd_target=" + target, "etcd_archive=" + hosts),
-                                Optional.empty()));
+        PlaybookOptions options = PlaybookOptions.of(new InventoryOptions(
+                List.of(hosts.toString()),
+                List.of("etcd_target=" + target, "etcd_archive=" + hosts),
+                Optional.empty()));
         LoadedPlaybooks reading = LoadedPlaybooks.of(List.of(PLAYBOOKS.resolve(playbook)), options);
         Inventory inventory = reading.request().inventory().orElseThrow();
         KnownSecrets secrets = new KnownSecrets();
         ConnectionSettingsByHost connections =
                 ConnectionSettingsByHost.of(reading, inventory, secrets, new DiagnosticCollector());
-        CallResolver calls =
-                new CallResolver(reading.request().modules(), connections.all(), false, secrets);
-        TaskPlan task =
-                new Session(inventory, calls, ReadOnlyHost.everywhere(), 1)
-                        .plan(reading.playbooks())
-                        .plays()
-                        .getFirst()
-                        .tasks()
-                        .getFirst();
+        CallResolver calls = new CallResolver(reading.request().modules(), connections.all(), false, secrets);
+        TaskPlan task = new Session(inventory, calls, ReadOnlyHost.everywhere(), 1)
+                .plan(reading.playbooks())
+                .plays()
+                .getFirst()
+                .tasks()
+                .getFirst();
         return task.outlooks().getFirst().turns().getFirst();
     }
 }

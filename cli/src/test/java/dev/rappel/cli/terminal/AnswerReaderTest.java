@@ -37,16 +37,14 @@ final class AnswerReaderTest {
     }
 
     private void typesSoon(String line) {
-        Thread _ =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            try {
-                                Thread.sleep(100);
-                                types(line);
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
+        Thread _ = Thread.ofVirtual().start(() -> {
+            try {
+                Thread.sleep(100);
+                types(line);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     @Test

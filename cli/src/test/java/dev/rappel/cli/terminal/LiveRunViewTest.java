@@ -34,12 +34,7 @@ final class LiveRunViewTest {
         private volatile boolean gone;
 
         Line(OutputStream out) throws IOException {
-            super(
-                    "line",
-                    "ansi",
-                    new ByteArrayInputStream(new byte[0]),
-                    out,
-                    StandardCharsets.UTF_8);
+            super("line", "ansi", new ByteArrayInputStream(new byte[0]), out, StandardCharsets.UTF_8);
         }
 
         @Override
@@ -53,9 +48,7 @@ final class LiveRunViewTest {
 
     private LiveRunView view(Line line) {
         OutputSanitizer style =
-                new OutputSanitizer(
-                        new TerminalCapabilities(false, StandardCharsets.UTF_8, 100),
-                        new KnownSecrets());
+                new OutputSanitizer(new TerminalCapabilities(false, StandardCharsets.UTF_8, 100), new KnownSecrets());
         return new LiveRunView(line, style, false, Map::of, plain::add);
     }
 
@@ -79,19 +72,16 @@ final class LiveRunViewTest {
     @Test
     void a_frozen_terminal_does_not_keep_it_from_closing() throws Exception {
         CountDownLatch thawed = new CountDownLatch(1);
-        LiveRunView view =
-                view(
-                        new Line(
-                                new OutputStream() {
-                                    @Override
-                                    public void write(int b) throws IOException {
-                                        try {
-                                            thawed.await();
-                                        } catch (InterruptedException e) {
-                                            throw new IOException(e);
-                                        }
-                                    }
-                                }));
+        LiveRunView view = view(new Line(new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                try {
+                    thawed.await();
+                } catch (InterruptedException e) {
+                    throw new IOException(e);
+                }
+            }
+        }));
         Thread tells = Thread.ofPlatform().daemon().start(() -> view.on(STOPPING));
         while (tells.getState() != Thread.State.WAITING) {
             Thread.onSpinWait();

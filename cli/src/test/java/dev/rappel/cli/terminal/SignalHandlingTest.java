@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Signals end a command at a safe point, or at once. */
 final class SignalHandlingTest {
     private final List<Integer> halted = new ArrayList<>();
-    private final SignalHandling interruption =
-            new SignalHandling(Thread.currentThread(), halted::add);
+    private final SignalHandling interruption = new SignalHandling(Thread.currentThread(), halted::add);
 
     @Test
     void the_first_signal_interrupts_and_the_second_aborts() {

@@ -19,27 +19,28 @@ import org.junit.jupiter.api.io.TempDir;
 @LabTest
 @Tag("commands")
 final class FailingCommandIT {
-    private static final String FAILS =
-            """
-            - name: Fails
-              hosts: all
-              become: true
-              strategy: {serial: 1}
-              tasks:
-                - name: A mark
-                  copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
-                - name: Fill
-                  command:
-                    argv:
-                      - /bin/sh
-                      - -c
-                      - >-
-                        echo on its way;
-                        i=0; while [ $i -lt 60 ]; do i=$((i+1)); echo line $i >&2; done;
-                        echo disk is full >&2; exit 7
-            """;
+    private static final String FAILS = """
+        - name: Fails
+          hosts: all
+          become: true
+          strategy: {serial: 1}
+          tasks:
+            - name: A mark
+              copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
+            - name: Fill
+              command:
+                argv:
+                  - /bin/sh
+                  - -c
+                  - >-
+                    echo on its way;
+                    i=0; while [ $i -lt 60 ]; do i=$((i+1)); echo line $i >&2; done;
+                    echo disk is full >&2; exit 7
+        """;
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
@@ -85,8 +86,7 @@ final class FailingCommandIT {
 
     @Test
     void a_failing_first_task_leaves_nothing_to_roll_back() throws Exception {
-        LocalCommand.Result result =
-                run("- {hosts: host1, tasks: [{name: Only, command: /bin/false}]}\n");
+        LocalCommand.Result result = run("- {hosts: host1, tasks: [{name: Only, command: /bin/false}]}\n");
 
         assertThat(result.status()).as(result.out()).isEqualTo(3);
         assertThat(result.out()).contains("`/bin/false` exited with status 1");
@@ -94,8 +94,7 @@ final class FailingCommandIT {
 
     @Test
     void a_missing_command_is_reported_as_not_found() throws Exception {
-        LocalCommand.Result result =
-                run("- {hosts: host1, tasks: [{name: Only, command: no-such-program -x}]}\n");
+        LocalCommand.Result result = run("- {hosts: host1, tasks: [{name: Only, command: no-such-program -x}]}\n");
 
         assertThat(result.status()).as(result.out()).isEqualTo(3);
         assertThat(result.out())
@@ -105,8 +104,7 @@ final class FailingCommandIT {
 
     @Test
     void a_failing_read_only_command_rolls_back_earlier_changes() throws Exception {
-        LocalCommand.Result result =
-                run(FAILS.replace("command:\n", "command:\n        read_only: true\n"));
+        LocalCommand.Result result = run(FAILS.replace("command:\n", "command:\n        read_only: true\n"));
 
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
         assertThat(result.out()).contains("exited with status 7: disk is full");
@@ -115,11 +113,8 @@ final class FailingCommandIT {
 
     @Test
     void an_earlier_irreversible_command_requires_manual_action() throws Exception {
-        LocalCommand.Result result =
-                run(
-                        FAILS.replace(
-                                "    - name: Fill",
-                                "    - name: Earlier\n      command: touch /srv/earlier\n    - name: Fill"));
+        LocalCommand.Result result = run(FAILS.replace(
+                "    - name: Fill", "    - name: Earlier\n      command: touch /srv/earlier\n    - name: Fill"));
 
         assertThat(result.status()).as(result.out()).isEqualTo(9);
         assertThat(result.out())
@@ -131,26 +126,15 @@ final class FailingCommandIT {
 
     @Test
     void a_blocked_run_offers_its_plan_in_json_and_that_command_works() throws Exception {
-        site.write(
-                "blocked.yml",
-                "- {hosts: all, tasks: [{copy: {content: a, dest: '/tmp/{{name}}/file'}}]}\n");
+        site.write("blocked.yml", "- {hosts: all, tasks: [{copy: {content: a, dest: '/tmp/{{name}}/file'}}]}\n");
 
-        LocalCommand.Result blocked =
-                site.rappel(
-                                "run",
-                                "--yes",
-                                "--json",
-                                "blocked.yml",
-                                "-i",
-                                "hosts.yml",
-                                "-l",
-                                "host2",
-                                "-e",
-                                "name=reports")
-                        .run();
+        LocalCommand.Result blocked = site.rappel(
+                        "run", "--yes", "--json", "blocked.yml", "-i", "hosts.yml", "-l", "host2", "-e", "name=reports")
+                .run();
 
         assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(4);
-        JsonNode failed = new ObjectMapper().readTree(blocked.out().lines().toList().getLast());
+        JsonNode failed =
+                new ObjectMapper().readTree(blocked.out().lines().toList().getLast());
         assertThat(failed.path("event").asText()).isEqualTo("failed");
         assertThat(failed.path("next")).hasSize(1);
         JsonNode next = failed.path("next").path(0);
@@ -158,13 +142,11 @@ final class FailingCommandIT {
         assertThat(next.path("line").asText()).startsWith("rappel plan ");
 
         String _ = site.on("host2", "install -d -m 777 /tmp/reports");
-        LocalCommand.Result plan =
-                site.rappel(
-                                next.path("arguments")
-                                        .valueStream()
-                                        .map(JsonNode::asText)
-                                        .toArray(String[]::new))
-                        .run();
+        LocalCommand.Result plan = site.rappel(next.path("arguments")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toArray(String[]::new))
+                .run();
 
         assertThat(plan.status()).as(plan.out() + plan.err()).isZero();
         assertThat(plan.out()).contains("host2", "/tmp/reports/file").doesNotContain("host1");

@@ -18,69 +18,69 @@ import org.junit.jupiter.api.io.TempDir;
 @LabTest
 @Tag("commands")
 final class FileModulesIT {
-    private static final String PLAYBOOK =
-            """
-            - hosts: all
-              become: true
-              vars:
-                password: !secret hunter2
-              tasks:
-                - stat: {path: /srv/app}
-                  register: app
-                - name: Folder
-                  file: {path: /srv/app, state: directory}
-                  when: "!app.stat.exists"
-                - name: Archive
-                  unarchive:
-                    src: app.tar.gz
-                    dest: /srv/app
-                    owner: daemon
-                    group: daemon
-                - name: Archive over what is there
-                  unarchive: {src: app.tar.gz, dest: /opt}
-                - name: Option
-                  lineinfile:
-                    path: /etc/app.conf
-                    regexp: ^#?port
-                    line: port = 81
-                - name: Block
-                  blockinfile:
-                    path: /etc/app.conf
-                    block: "password = {{password}}"
-                - name: Download
-                  get_url:
-                    url: http://127.0.0.1:8099/file
-                    dest: /srv/app/conf/fetched
-                    url_username: ops
-                    url_password: plain-hunter3
-                - stat: {path: /srv/app/conf/fetched}
-                  register: fetched
-                - name: Whole
-                  assert: {that: fetched.stat.exists && fetched.stat.size == 4}
-            """;
+    private static final String PLAYBOOK = """
+        - hosts: all
+          become: true
+          vars:
+            password: !secret hunter2
+          tasks:
+            - stat: {path: /srv/app}
+              register: app
+            - name: Folder
+              file: {path: /srv/app, state: directory}
+              when: "!app.stat.exists"
+            - name: Archive
+              unarchive:
+                src: app.tar.gz
+                dest: /srv/app
+                owner: daemon
+                group: daemon
+            - name: Archive over what is there
+              unarchive: {src: app.tar.gz, dest: /opt}
+            - name: Option
+              lineinfile:
+                path: /etc/app.conf
+                regexp: ^#?port
+                line: port = 81
+            - name: Block
+              blockinfile:
+                path: /etc/app.conf
+                block: "password = {{password}}"
+            - name: Download
+              get_url:
+                url: http://127.0.0.1:8099/file
+                dest: /srv/app/conf/fetched
+                url_username: ops
+                url_password: plain-hunter3
+            - stat: {path: /srv/app/conf/fetched}
+              register: fetched
+            - name: Whole
+              assert: {that: fetched.stat.exists && fetched.stat.size == 4}
+        """;
 
     /** A server on the host itself, which wants to know who asks. */
-    private static final String PREPARE =
-            """
-            printf '#port = 80\\nname = x\\n' > /etc/app.conf
-            chmod 640 /etc/app.conf
-            mkdir /opt/conf
-            echo old > '/opt/conf/a b'
-            systemd-run -q --unit serve perl -MIO::Socket::INET -e '
-              $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:8099", Listen => 5, ReuseAddr => 1);
-              while ($asks = $server->accept) {
-                $known = 0;
-                while (<$asks>) { $known = 1 if /^Authorization: Basic/; last if /^\\r?$/ }
-                print $asks $known ? "HTTP/1.0 200 OK\\r\\n\\r\\nnew\\n" : "HTTP/1.0 401 No\\r\\n\\r\\n";
-                close $asks;
-              }'
-            """;
+    private static final String PREPARE = """
+        printf '#port = 80\\nname = x\\n' > /etc/app.conf
+        chmod 640 /etc/app.conf
+        mkdir /opt/conf
+        echo old > '/opt/conf/a b'
+        systemd-run -q --unit serve perl -MIO::Socket::INET -e '
+          $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:8099", Listen => 5, ReuseAddr => 1);
+          while ($asks = $server->accept) {
+            $known = 0;
+            while (<$asks>) { $known = 1 if /^Authorization: Basic/; last if /^\\r?$/ }
+            print $asks $known ? "HTTP/1.0 200 OK\\r\\n\\r\\nnew\\n" : "HTTP/1.0 401 No\\r\\n\\r\\n";
+            close $asks;
+          }'
+        """;
 
     private static final String STATE =
             "cd / && find srv opt etc/app.conf var/lib/rappel/backup .rappel-backup -printf '%p %M %U:%G %l\\n'"
                     + " 2>/dev/null | sort; cat /etc/app.conf /opt/conf/*";
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
@@ -88,8 +88,9 @@ final class FileModulesIT {
         site = Site.up("file-modules", 1, folder);
         Path tree = Files.createDirectories(folder.resolve("tree/conf"));
         Files.writeString(tree.resolve("a b"), "text\n");
-        LocalCommand.Result _ =
-                LocalCommand.of("tar", "-C", "tree", "-czf", "app.tar.gz", ".").in(folder).run();
+        LocalCommand.Result _ = LocalCommand.of("tar", "-C", "tree", "-czf", "app.tar.gz", ".")
+                .in(folder)
+                .run();
     }
 
     @AfterAll
@@ -128,11 +129,9 @@ final class FileModulesIT {
     @Test
     void a_later_failure_puts_everything_back() throws Exception {
         String before = site.on("host1", STATE);
-        LocalCommand.Result result =
-                run(
-                        PLAYBOOK
-                                + "    - {name: Fails, shell: {cmd: cat /srv/app/conf/* | grep nothing,"
-                                + " read_only: true}}\n");
+        LocalCommand.Result result = run(PLAYBOOK
+                + "    - {name: Fails, shell: {cmd: cat /srv/app/conf/* | grep nothing,"
+                + " read_only: true}}\n");
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
         assertThat(result.out()).contains("✓ host1  Download", "✓ host1  rolled back");
         assertThat(site.on("host1", STATE)).isEqualTo(before);

@@ -18,46 +18,46 @@ final class HostChangesIT {
     /**
      * A repository in a folder, with {@code tool} in two versions, the newer one with a library.
      */
-    private static final String REPOSITORY =
-            """
-            mkdir -p /srv/repo /etc/apt/sources.list.d && cd /srv/repo
-            build() {
-              mkdir -p /tmp/$1/DEBIAN /tmp/$1/etc
-              echo "as $2 has it" > /tmp/$1/etc/$1.conf
-              echo /etc/$1.conf > /tmp/$1/DEBIAN/conffiles
-              printf 'Package: %s\\nVersion: %s\\nArchitecture: all\\nMaintainer: lab <lab@example.com>\\n%sDescription: test\\n' \
-                "$1" "$2" "$3" > /tmp/$1/DEBIAN/control
-              dpkg-deb --root-owner-group -b /tmp/$1 $1_$2.deb
-            }
-            build lab-tool 1.0
-            build lab-library 1.0
-            build lab-tool 2.0 "Depends: lab-library
-            "
-            for f in *.deb; do
-              dpkg-deb -f $f
-              printf 'Filename: ./%s\\nSize: %s\\nSHA256: %s\\n\\n' $f $(stat -c %s $f) $(sha256sum < $f | cut -d ' ' -f 1)
-            done > Packages
-            rm -f /etc/apt/sources.list
-            echo 'deb [trusted=yes] file:/srv/repo ./' > /etc/apt/sources.list.d/lab.list
-            apt-get -q update && apt-get -q -y install lab-tool=1.0
-            echo mine > /etc/lab-tool.conf
-            chage -d 20000 -M 90 -W 5 games
-            chage -d 20001 -I 30 -E 40000 ops
-            """;
+    private static final String REPOSITORY = """
+        mkdir -p /srv/repo /etc/apt/sources.list.d && cd /srv/repo
+        build() {
+          mkdir -p /tmp/$1/DEBIAN /tmp/$1/etc
+          echo "as $2 has it" > /tmp/$1/etc/$1.conf
+          echo /etc/$1.conf > /tmp/$1/DEBIAN/conffiles
+          printf 'Package: %s\\nVersion: %s\\nArchitecture: all\\nMaintainer: lab <lab@example.com>\\n%sDescription: test\\n' \
+            "$1" "$2" "$3" > /tmp/$1/DEBIAN/control
+          dpkg-deb --root-owner-group -b /tmp/$1 $1_$2.deb
+        }
+        build lab-tool 1.0
+        build lab-library 1.0
+        build lab-tool 2.0 "Depends: lab-library
+        "
+        for f in *.deb; do
+          dpkg-deb -f $f
+          printf 'Filename: ./%s\\nSize: %s\\nSHA256: %s\\n\\n' $f $(stat -c %s $f) $(sha256sum < $f | cut -d ' ' -f 1)
+        done > Packages
+        rm -f /etc/apt/sources.list
+        echo 'deb [trusted=yes] file:/srv/repo ./' > /etc/apt/sources.list.d/lab.list
+        apt-get -q update && apt-get -q -y install lab-tool=1.0
+        echo mine > /etc/lab-tool.conf
+        chage -d 20000 -M 90 -W 5 games
+        chage -d 20001 -I 30 -E 40000 ops
+        """;
 
     /** All that the playbook changes; a group without a password may have it as ! or as *. */
-    private static final String STATE =
-            """
-            sort /etc/passwd /etc/group
-            getent shadow ops games
-            dpkg-query -W -f '${Package} ${Version} ${db:Status-Status}\\n' 'lab-*'
-            cat /etc/lab-*.conf /etc/sysctl.conf
-            ls /home /home/*/.ssh
-            ls -d /srv/*
-            systemctl is-active app
-            """;
+    private static final String STATE = """
+        sort /etc/passwd /etc/group
+        getent shadow ops games
+        dpkg-query -W -f '${Package} ${Version} ${db:Status-Status}\\n' 'lab-*'
+        cat /etc/lab-*.conf /etc/sysctl.conf
+        ls /home /home/*/.ssh
+        ls -d /srv/*
+        systemctl is-active app
+        """;
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
@@ -81,37 +81,36 @@ final class HostChangesIT {
     void all_of_it_is_done_and_is_taken_back_when_a_later_task_fails() throws Exception {
         assertThat(site.host("host1").exec(REPOSITORY).status()).isZero();
         String before = site.on("host1", STATE);
-        String playbook =
-                """
-                - hosts: all
-                  become: true
-                  tasks:
-                    - group: {name: shared, gid: 1600}
-                    - group: {name: voice, state: absent}
-                    - user:
-                        name: app
-                        groups: shared,adm
-                        comment: The application
-                        generate_ssh_key: true
-                        ssh_key_type: ed25519
-                    - file: {path: /srv/app, state: directory, owner: app}
-                    - user: {name: games, state: absent}
-                    - user:
-                        name: ops
-                        shell: /bin/sh
-                        password: "!"
-                        generate_ssh_key: true
-                        ssh_key_file: .ssh/id_new
-                    - package: {name: lab-tool, state: latest, update_cache: true}
-                    - sysctl: {name: net.core.somaxconn, value: 4096, reload: false}
-                    - copy:
-                        dest: /etc/systemd/system/app.service
-                        content: |
-                          [Service]
-                          User=app
-                          ExecStart=/bin/sleep infinity
-                    - service: {name: app, state: started}
-                """;
+        String playbook = """
+            - hosts: all
+              become: true
+              tasks:
+                - group: {name: shared, gid: 1600}
+                - group: {name: voice, state: absent}
+                - user:
+                    name: app
+                    groups: shared,adm
+                    comment: The application
+                    generate_ssh_key: true
+                    ssh_key_type: ed25519
+                - file: {path: /srv/app, state: directory, owner: app}
+                - user: {name: games, state: absent}
+                - user:
+                    name: ops
+                    shell: /bin/sh
+                    password: "!"
+                    generate_ssh_key: true
+                    ssh_key_file: .ssh/id_new
+                - package: {name: lab-tool, state: latest, update_cache: true}
+                - sysctl: {name: net.core.somaxconn, value: 4096, reload: false}
+                - copy:
+                    dest: /etc/systemd/system/app.service
+                    content: |
+                      [Service]
+                      User=app
+                      ExecStart=/bin/sleep infinity
+                - service: {name: app, state: started}
+            """;
 
         LocalCommand.Result failed = run(playbook + "    - command: \"false\"\n");
 
@@ -134,14 +133,13 @@ final class HostChangesIT {
     @Test
     void a_package_on_hold_is_refused_before_anything_is_changed() throws Exception {
         site.on("host1", "apt-mark hold sudo");
-        String playbook =
-                """
-                - hosts: all
-                  become: true
-                  tasks:
-                    - file: {path: /srv/early, state: directory}
-                    - package: {name: sudo, state: absent}
-                """;
+        String playbook = """
+            - hosts: all
+              become: true
+              tasks:
+                - file: {path: /srv/early, state: directory}
+                - package: {name: sudo, state: absent}
+            """;
 
         LocalCommand.Result result = run(playbook);
         site.on("host1", "apt-mark unhold sudo");
@@ -156,22 +154,18 @@ final class HostChangesIT {
     void a_host_that_needs_it_is_rebooted_once_and_is_locked_again() throws Exception {
         site.on("host1", "touch /run/reboot-required");
         String boot = site.on("host1", "cut -d ' ' -f 22 /proc/1/stat");
-        String playbook =
-                """
-                - hosts: all
-                  become: true
-                  tasks:
-                    - reboot: {only_if_needed: true, test_command: "! test -e /run/reboot-required"}
-                """;
+        String playbook = """
+            - hosts: all
+              become: true
+              tasks:
+                - reboot: {only_if_needed: true, test_command: "! test -e /run/reboot-required"}
+            """;
 
-        LocalCommand.Result result =
-                run(
-                        playbook
-                                + """
-                                    - command:
-                                        argv: [sh, -c, "grep -alz 'rappel-[l]ock-' /proc/[0-9]*/cmdline"]
-                                        read_only: true
-                                """);
+        LocalCommand.Result result = run(playbook + """
+                - command:
+                    argv: [sh, -c, "grep -alz 'rappel-[l]ock-' /proc/[0-9]*/cmdline"]
+                    read_only: true
+            """);
 
         assertThat(result.status()).as(result.out()).isZero();
         assertThat(result.out()).contains("1 restart", "✓ host1  reboot");

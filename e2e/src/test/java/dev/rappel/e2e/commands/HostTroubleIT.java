@@ -26,29 +26,29 @@ import org.junit.jupiter.api.io.TempDir;
 @LabTest
 @Tag("commands")
 final class HostTroubleIT {
-    private static final String TOUCH =
-            """
-            - name: Touch
-              hosts: all
-              become: true
-              tasks:
-                - name: A mark
-                  copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
-            """;
-    private static final String LONG =
-            """
-            - name: Long
-              hosts: all
-              become: true
-              strategy: {serial: 1}
-              tasks:
-                - name: A mark
-                  copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
-                - name: Long work
-                  command: sleep 60
-            """;
+    private static final String TOUCH = """
+        - name: Touch
+          hosts: all
+          become: true
+          tasks:
+            - name: A mark
+              copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
+        """;
+    private static final String LONG = """
+        - name: Long
+          hosts: all
+          become: true
+          strategy: {serial: 1}
+          tasks:
+            - name: A mark
+              copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
+            - name: Long work
+              command: sleep 60
+        """;
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
@@ -70,8 +70,7 @@ final class HostTroubleIT {
 
     private static LocalCommand.Result touch(String... more) throws Exception {
         String[] words = new String[5 + more.length];
-        System.arraycopy(
-                new String[] {"run", "--yes", "touch.yml", "-i", "hosts.yml"}, 0, words, 0, 5);
+        System.arraycopy(new String[] {"run", "--yes", "touch.yml", "-i", "hosts.yml"}, 0, words, 0, 5);
         System.arraycopy(more, 0, words, 5, more.length);
         return site.rappel(words).run();
     }
@@ -94,17 +93,8 @@ final class HostTroubleIT {
     private static Path otherKey() throws Exception {
         Path key = folder.resolve("otherkey");
         if (!Files.exists(key)) {
-            LocalCommand.Result _ =
-                    LocalCommand.of(
-                                    "ssh-keygen",
-                                    "-q",
-                                    "-t",
-                                    "ed25519",
-                                    "-N",
-                                    "",
-                                    "-f",
-                                    key.toString())
-                            .expect();
+            LocalCommand.Result _ = LocalCommand.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString())
+                    .expect();
         }
         return key;
     }
@@ -112,26 +102,20 @@ final class HostTroubleIT {
     /** Lets ssh look for host keys in a file of the test's own. */
     private static Path knownHosts(String text) throws Exception {
         Path known = site.write("known_hosts", text);
-        Path config =
-                site.write(
-                        "ssh_config",
-                        Files.readString(site.sshConfig())
-                                .replace(site.knownHosts().toString(), known.toString()));
+        Path config = site.write(
+                "ssh_config",
+                Files.readString(site.sshConfig()).replace(site.knownHosts().toString(), known.toString()));
         site.write("hosts.yml", site.inventory(config));
         return known;
     }
 
     @Test
-    void a_host_key_that_changed_is_shown_with_both_fingerprints_and_the_command_that_fixes_it()
-            throws Exception {
+    void a_host_key_that_changed_is_shown_with_both_fingerprints_and_the_command_that_fixes_it() throws Exception {
         String address = site.host("host2").address();
         String other = Files.readString(Path.of(otherKey() + ".pub")).strip();
         StringBuilder lines = new StringBuilder();
         for (String line : Files.readString(site.knownHosts()).lines().toList()) {
-            lines.append(
-                            line.contains(address)
-                                    ? line.contains("ed25519") ? address + " " + other : ""
-                                    : line)
+            lines.append(line.contains(address) ? line.contains("ed25519") ? address + " " + other : "" : line)
                     .append('\n');
         }
         Path known = knownHosts(lines.toString());
@@ -146,12 +130,10 @@ final class HostTroubleIT {
                 .contains("rappel: 1 of 3 hosts unreachable; nothing was changed")
                 .doesNotContain("NASTY", "\tat ", "Exception");
         assertThat(line(result.err(), "received: ")).contains("SHA256:");
-        assertThat(line(result.err(), "expected: "))
-                .contains(fingerprint(Path.of(otherKey() + ".pub")));
+        assertThat(line(result.err(), "expected: ")).contains(fingerprint(Path.of(otherKey() + ".pub")));
         assertThat(line(result.err(), "received: "))
-                .contains(
-                        site.on("host2", "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub")
-                                .split(" ", -1)[1]);
+                .contains(site.on("host2", "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub")
+                        .split(" ", -1)[1]);
         nothingWasTouched();
     }
 
@@ -200,9 +182,7 @@ final class HostTroubleIT {
     void a_rejected_key_is_named() throws Exception {
         Path key = otherKey();
         site.write(
-                "ssh_config",
-                Files.readString(site.sshConfig())
-                        .replaceAll("IdentityFile .*", "IdentityFile " + key));
+                "ssh_config", Files.readString(site.sshConfig()).replaceAll("IdentityFile .*", "IdentityFile " + key));
         site.write("hosts.yml", site.inventory(folder.resolve("ssh_config")));
 
         LocalCommand.Result result = touch();
@@ -216,9 +196,7 @@ final class HostTroubleIT {
     @Test
     void a_port_where_nothing_listens_is_named_with_the_host_it_belongs_to() throws Exception {
         site.write(
-                "hosts.yml",
-                site.inventory()
-                        .replaceAll("(host3: .ansible_host: [0-9.]+)", "$1, ansible_port: 2299"));
+                "hosts.yml", site.inventory().replaceAll("(host3: .ansible_host: [0-9.]+)", "$1, ansible_port: 2299"));
 
         LocalCommand.Result result = touch();
 
@@ -233,17 +211,14 @@ final class HostTroubleIT {
     @Test
     void a_play_that_ignores_unreachable_hosts_goes_on_without_them() throws Exception {
         site.write(
-                "hosts.yml",
-                site.inventory()
-                        .replaceAll("(host3: .ansible_host: [0-9.]+)", "$1, ansible_port: 2299"));
+                "hosts.yml", site.inventory().replaceAll("(host3: .ansible_host: [0-9.]+)", "$1, ansible_port: 2299"));
         site.write("spare.yml", TOUCH.replace("become:", "ignore_unreachable: true\n  become:"));
 
         LocalCommand.Result result =
                 site.rappel("run", "--yes", "spare.yml", "-i", "hosts.yml").run();
 
         assertThat(result.status()).as(result.err()).isZero();
-        assertThat(result.err())
-                .contains("rappel: 1 of 3 hosts unreachable; continuing with the rest");
+        assertThat(result.err()).contains("rappel: 1 of 3 hosts unreachable; continuing with the rest");
         assertThat(site.on("host2", "ls /srv")).contains("mark");
         assertThat(site.on("host3", "ls /srv")).isEmpty();
     }
@@ -284,7 +259,8 @@ final class HostTroubleIT {
                 .contains("host2: sudo does not allow ops to run as root")
                 .contains("-K or ansible_become_password")
                 .contains("rappel: 3 of 3 hosts unreachable; nothing was changed");
-        assertThat(count(none.err(), "sudo requires a password, but none was given")).isEqualTo(1);
+        assertThat(count(none.err(), "sudo requires a password, but none was given"))
+                .isEqualTo(1);
         assertThat(wrong.status()).as(wrong.err()).isEqualTo(7);
         assertThat(wrong.err()).contains("sudo rejected the password").doesNotContain("falsch99");
         nothingWasTouched();
@@ -322,8 +298,7 @@ final class HostTroubleIT {
         assertThat(run.exitValue()).as(shown).isEqualTo(8);
         assertThat(shown)
                 .contains("lost the connection to host1 during \"Long work\"")
-                .contains(
-                        "the interrupted command was stopped there: Long work may be partially applied")
+                .contains("the interrupted command was stopped there: Long work may be partially applied")
                 .contains("✓ host1  rolled back")
                 .contains("< host1  rolled back")
                 .contains("- host2  untouched")
@@ -334,8 +309,7 @@ final class HostTroubleIT {
     }
 
     @Test
-    void a_host_that_stops_answering_in_the_middle_of_a_task_stays_in_the_summary()
-            throws Exception {
+    void a_host_that_stops_answering_in_the_middle_of_a_task_stays_in_the_summary() throws Exception {
         Path output = folder.resolve("frozen.txt");
         site.write(
                 "hosts.yml",
@@ -347,9 +321,7 @@ final class HostTroubleIT {
                                         + " -o ServerAliveInterval=2 -o ServerAliveCountMax=2 -o"
                                         + " ConnectTimeout=3"));
         LabHost host = site.host("host1");
-        Process run =
-                site.started(
-                        output, "run", "--yes", "long.yml", "-i", "hosts.yml", "--reconnect", "5s");
+        Process run = site.started(output, "run", "--yes", "long.yml", "-i", "hosts.yml", "--reconnect", "5s");
         try {
             while (site.on("host1", "pgrep -x sleep").isBlank()) {
                 assertThat(run.isAlive()).as(Files.readString(output)).isTrue();
@@ -368,8 +340,7 @@ final class HostTroubleIT {
                 .contains("cannot connect to host1 (ops@" + host.address() + ":22)")
                 .contains("once host1 is reachable again, check these changes")
                 .contains("\"A mark\": /srv/mark")
-                .contains(
-                        "\"Long work\": sleep  runs sleep 60 (may be partially applied or still running)");
+                .contains("\"Long work\": sleep  runs sleep 60 (may be partially applied or still running)");
         assertThat(site.on("host2", "ls /srv") + site.on("host3", "ls /srv")).isEmpty();
     }
 
@@ -401,24 +372,22 @@ final class HostTroubleIT {
 
     @Test
     void playbook_errors_are_reported_before_the_first_connection() throws Exception {
-        site.write(
-                "wrong.yml",
-                """
-                - name: All sorts
-                  hosts: all
-                  vars: {greeting: hello}
-                  tasks:
-                    - name: Good
-                      command: touch /tmp/good
-                    - name: Missing variable
-                      copy: {dest: /home/ops/x, content: "{{greting}}\\n"}
-                    - name: Wrong argument
-                      file: {path: /home/ops/d, state: directory, mod: "0755"}
-                    - name: Wrong value
-                      file: {path: /home/ops/d, state: dir, mode: "9x9"}
-                    - name: Unknown module
-                      flie: {path: /home/ops/d}
-                """);
+        site.write("wrong.yml", """
+            - name: All sorts
+              hosts: all
+              vars: {greeting: hello}
+              tasks:
+                - name: Good
+                  command: touch /tmp/good
+                - name: Missing variable
+                  copy: {dest: /home/ops/x, content: "{{greting}}\\n"}
+                - name: Wrong argument
+                  file: {path: /home/ops/d, state: directory, mod: "0755"}
+                - name: Wrong value
+                  file: {path: /home/ops/d, state: dir, mode: "9x9"}
+                - name: Unknown module
+                  flie: {path: /home/ops/d}
+            """);
         try (Recorder recorder = new Recorder()) {
             site.write(
                     "recorded.yml",
@@ -426,8 +395,8 @@ final class HostTroubleIT {
                             + recorder.socket.getLocalPort()
                             + "}\n");
 
-            LocalCommand.Result wrong =
-                    site.rappel("run", "--yes", "wrong.yml", "-i", "recorded.yml").run();
+            LocalCommand.Result wrong = site.rappel("run", "--yes", "wrong.yml", "-i", "recorded.yml")
+                    .run();
 
             assertThat(wrong.status()).as(wrong.err()).isEqualTo(65);
             assertThat(recorder.seen).hasValue(0);
@@ -439,8 +408,8 @@ final class HostTroubleIT {
                     .doesNotContain("\tat ");
 
             // Verify that the recorder does count connections.
-            LocalCommand.Result right =
-                    site.rappel("run", "--yes", "touch.yml", "-i", "recorded.yml").run();
+            LocalCommand.Result right = site.rappel("run", "--yes", "touch.yml", "-i", "recorded.yml")
+                    .run();
             assertThat(right.status()).as(right.err()).isEqualTo(7);
             assertThat(recorder.seen.get()).isPositive();
         }

@@ -24,7 +24,9 @@ final class HostVariantsIT {
     private static final String HOST = "host1";
     private static final String FAILING_TASK = "command: 'false'";
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static Site site;
 
     @BeforeAll
@@ -40,8 +42,10 @@ final class HostVariantsIT {
     }
 
     private static String exec(String script, String... arguments) throws Exception {
-        LocalCommand.Result result =
-                site.host(HOST).script(script, arguments).within(Duration.ofMinutes(10)).run();
+        LocalCommand.Result result = site.host(HOST)
+                .script(script, arguments)
+                .within(Duration.ofMinutes(10))
+                .run();
         assertThat(result.status()).as(result.out() + result.err()).isZero();
         return result.out();
     }
@@ -52,10 +56,7 @@ final class HostVariantsIT {
 
     private static String run(int status, String... tasks) throws Exception {
         site.write(
-                "play.yml",
-                "- hosts: all\n  become: true\n  tasks:\n    - "
-                        + String.join("\n    - ", tasks)
-                        + "\n");
+                "play.yml", "- hosts: all\n  become: true\n  tasks:\n    - " + String.join("\n    - ", tasks) + "\n");
         LocalCommand.Result result =
                 site.rappel("run", "--yes", "play.yml", "-i", "hosts.yml").run();
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
@@ -63,23 +64,24 @@ final class HostVariantsIT {
     }
 
     private static List<String> versions(String name) throws Exception {
-        return exec("rpm -qa --qf '%{VERSION}\\n' \"$1\"", name).lines().sorted().toList();
+        return exec("rpm -qa --qf '%{VERSION}\\n' \"$1\"", name)
+                .lines()
+                .sorted()
+                .toList();
     }
 
     @Test
     void a_fourth_kernel_replaces_the_oldest_and_a_rollback_keeps_the_others() throws Exception {
         usePackageTool("dnf");
-        exec(
-                """
-                set -e
-                add-rpms kernel 1 2 3 4
-                rpm -i /srv/rpms/noarch/kernel-[123]-1.noarch.rpm
-                printf '[gone]\\nname=gone\\nbaseurl=file:///gone\\nskip_if_unavailable=1\\n' > /etc/yum.repos.d/gone.repo
-                """);
+        exec("""
+            set -e
+            add-rpms kernel 1 2 3 4
+            rpm -i /srv/rpms/noarch/kernel-[123]-1.noarch.rpm
+            printf '[gone]\\nname=gone\\nbaseurl=file:///gone\\nskip_if_unavailable=1\\n' > /etc/yum.repos.d/gone.repo
+            """);
         String update = "package: {name: kernel, state: latest, update_cache: true}";
 
-        assertThat(run(8, update, FAILING_TASK))
-                .contains("kernel 4-1 (new)", "kernel 1-1 → removed");
+        assertThat(run(8, update, FAILING_TASK)).contains("kernel 4-1 (new)", "kernel 1-1 → removed");
         assertThat(versions("kernel")).containsExactly("1", "2", "3");
 
         run(0, update);
@@ -88,18 +90,16 @@ final class HostVariantsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"dnf", "zypper"})
-    void a_wildcard_selects_the_newest_match_and_the_plan_names_running_units(String tool)
-            throws Exception {
+    void a_wildcard_selects_the_newest_match_and_the_plan_names_running_units(String tool) throws Exception {
         usePackageTool(tool);
-        exec(
-                """
-                set -e
-                add-rpms app 1.0 2.9 2.10 3.0
-                add-rpms extra 1.0
-                rpm -i /srv/rpms/noarch/app-1.0-1.noarch.rpm
-                systemctl daemon-reload
-                systemctl start app
-                """);
+        exec("""
+            set -e
+            add-rpms app 1.0 2.9 2.10 3.0
+            add-rpms extra 1.0
+            rpm -i /srv/rpms/noarch/app-1.0-1.noarch.rpm
+            systemctl daemon-reload
+            systemctl start app
+            """);
         String install = "package: {name: ['app=2.*', extra], update_cache: true}";
 
         assertThat(run(8, install, FAILING_TASK))
@@ -108,8 +108,7 @@ final class HostVariantsIT {
         assertThat(versions("app")).containsExactly("1.0");
         assertThat(versions("extra")).isEmpty();
 
-        assertThat(run(8, "package: {name: app, state: absent}", FAILING_TASK))
-                .contains("stops app.service");
+        assertThat(run(8, "package: {name: app, state: absent}", FAILING_TASK)).contains("stops app.service");
         assertThat(versions("app")).containsExactly("1.0");
     }
 
@@ -129,68 +128,52 @@ final class HostVariantsIT {
 
     @Test
     void the_plan_shows_the_owner_and_group_that_new_files_get() throws Exception {
-        String plan =
-                run(
-                        0,
-                        "file: {path: /srv/shared, state: directory, group: adm, mode: '2775'}",
-                        "copy: {content: a, dest: /srv/shared/inherited, mode: '0601'}",
-                        "copy: {content: a, dest: /srv/shared/named, group: root, mode: '0602'}",
-                        "copy: {content: a, dest: /srv/shared/owned, owner: sync, mode: '0603'}",
-                        "file: {path: /srv/shared/owned, mode: '0604'}");
+        String plan = run(
+                0,
+                "file: {path: /srv/shared, state: directory, group: adm, mode: '2775'}",
+                "copy: {content: a, dest: /srv/shared/inherited, mode: '0601'}",
+                "copy: {content: a, dest: /srv/shared/named, group: root, mode: '0602'}",
+                "copy: {content: a, dest: /srv/shared/owned, owner: sync, mode: '0603'}",
+                "file: {path: /srv/shared/owned, mode: '0604'}");
 
-        assertThat(plan)
-                .contains(
-                        "2775, root:adm",
-                        "0601, root:adm",
-                        "0602, root:root",
-                        "0603, sync:nogroup");
+        assertThat(plan).contains("2775, root:adm", "0601, root:adm", "0602, root:root", "0603, sync:nogroup");
         assertThat(exec("stat -c %U:%G /srv/shared/*").lines())
                 .containsExactly("root:adm", "root:root", "sync:nogroup");
-        assertThat(run(0, "copy: {content: a, dest: /srv/shared/later}"))
-                .contains("0644, root:adm");
+        assertThat(run(0, "copy: {content: a, dest: /srv/shared/later}")).contains("0644, root:adm");
     }
 
     @Test
     void the_plan_shows_the_ownership_of_unpacked_files_links_and_homes() throws Exception {
-        exec(
-                "cd /tmp && touch unpacked && tar --owner=daemon:77 --group=adm:77 -cf /tmp/a.tar unpacked");
+        exec("cd /tmp && touch unpacked && tar --owner=daemon:77 --group=adm:77 -cf /tmp/a.tar unpacked");
 
-        String plan =
-                run(
-                        0,
-                        "file: {path: /srv/app, state: directory, group: staff, mode: '2775'}",
-                        "file: {path: /srv/app/link, state: link, src: unpacked}",
-                        "unarchive: {host_src: /tmp/a.tar, dest: /srv/app, owner: sync}",
-                        "user: {name: own, generate_ssh_key: true, ssh_key_type: ed25519}");
+        String plan = run(
+                0,
+                "file: {path: /srv/app, state: directory, group: staff, mode: '2775'}",
+                "file: {path: /srv/app/link, state: link, src: unpacked}",
+                "unarchive: {host_src: /tmp/a.tar, dest: /srv/app, owner: sync}",
+                "user: {name: own, generate_ssh_key: true, ssh_key_type: ed25519}");
         exec("sed -i 's/^USERGROUPS_ENAB.*/USERGROUPS_ENAB no/' /etc/login.defs");
 
         assertThat(plan)
-                .contains(
-                        "link → unpacked, root:root",
-                        "1 new, sync:adm",
-                        "new, own:own",
-                        "new, 0600, own:own");
+                .contains("link → unpacked, root:root", "1 new, sync:adm", "new, own:own", "new, 0600, own:own");
         assertThat(run(0, "user: {name: shared}")).contains("new, shared:users");
-        assertThat(
-                        exec("stat -c %U:%G /srv/app/* /home/own /home/own/.ssh/id_ed25519 /home/shared")
-                                .lines())
+        assertThat(exec("stat -c %U:%G /srv/app/* /home/own /home/own/.ssh/id_ed25519 /home/shared")
+                        .lines())
                 .containsExactly("root:root", "sync:adm", "own:own", "own:own", "shared:users");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"dnf", "zypper"})
-    void an_obsoleted_package_is_planned_as_removed_and_comes_back_in_a_rollback(String tool)
-            throws Exception {
+    void an_obsoleted_package_is_planned_as_removed_and_comes_back_in_a_rollback(String tool) throws Exception {
         usePackageTool(tool);
-        exec(
-"""
-set -e
-add-rpms app 1.0
-OBSOLETES=app add-rpms successor 2.0
-rpm -i /srv/rpms/noarch/app-1.0-1.noarch.rpm
-systemctl daemon-reload
-systemctl start app
-""");
+        exec("""
+            set -e
+            add-rpms app 1.0
+            OBSOLETES=app add-rpms successor 2.0
+            rpm -i /srv/rpms/noarch/app-1.0-1.noarch.rpm
+            systemctl daemon-reload
+            systemctl start app
+            """);
 
         assertThat(run(8, "package: {name: successor, update_cache: true}", FAILING_TASK))
                 .contains("successor 2.0-1 (new)", "app 1.0-1 → removed", "stops app.service");
@@ -200,8 +183,7 @@ systemctl start app
 
     @Test
     void missing_directories_of_a_sysctl_file_are_created_and_rolled_back() throws Exception {
-        String task =
-                "sysctl: {name: %s, value: 1, reload: false, sysctl_file: /srv/new/sysctl.d/50.conf}";
+        String task = "sysctl: {name: %s, value: 1, reload: false, sysctl_file: /srv/new/sysctl.d/50.conf}";
         String first = task.formatted("vm.swappiness");
 
         run(8, first, task.formatted("vm.overcommit_memory"), FAILING_TASK);

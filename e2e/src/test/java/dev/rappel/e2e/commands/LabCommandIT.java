@@ -44,16 +44,15 @@ final class LabCommandIT {
     /** Removing the lab stops a running load and reports any other connected client. */
     @AfterAll
     static void down() throws Exception {
-        Process load =
-                new ProcessBuilder(
-                                Launcher.commandLine(
-                                        "lab", "load", "--name", LAB, "--for", "9m", "--rate", "9"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process load = new ProcessBuilder(
+                        Launcher.commandLine("lab", "load", "--name", LAB, "--for", "9m", "--rate", "9"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         long self = ProcessHandle.current().pid();
         DockerCli docker = DockerCli.ready(ProgressListener.SILENT);
-        String address = LabLifecycle.ofThisUser().open(LAB).hosts().host("etcd1").address();
+        String address =
+                LabLifecycle.ofThisUser().open(LAB).hosts().host("etcd1").address();
         LocalCommand.Result down;
         try (Socket _ = new Socket(address, 2379)) {
             while (LabClientProcess.of(docker, LAB).stream().noneMatch(LabClientProcess::isLoad)) {
@@ -74,15 +73,11 @@ final class LabCommandIT {
     @Test
     void up_shows_hosts_and_etcdctls_own_table_of_three_members() {
         assertThat(shown)
-                .startsWith(
-                        "lab it-command: etcd 3.7.1, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
+                .startsWith("lab it-command: etcd 3.7.1, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
                 .contains("rappel lab ssh --name it-command etcd1")
                 .contains("IS LEADER")
                 .containsPattern("Up in [0-9.]+ s");
-        assertThat(
-                        shown.lines()
-                                .filter(line ->
-                                        line.contains("https://") && line.contains("3.7.1")))
+        assertThat(shown.lines().filter(line -> line.contains("https://") && line.contains("3.7.1")))
                 .hasSize(3);
     }
 
@@ -103,19 +98,19 @@ final class LabCommandIT {
         Matcher command = Pattern.compile("&& \\./rappel (run .* -i )").matcher(readme);
         assertThat(command.find()).isTrue();
         String words = command.group(1).replace("playbooks/", project + "/playbooks/");
-        List<String> whole =
-                Launcher.commandLine((words + folder().resolve("inventory.yml")).split(" "));
+        List<String> whole = Launcher.commandLine((words + folder().resolve("inventory.yml")).split(" "));
 
-        LocalCommand.Result run =
-                LocalCommand.of(whole).in(folder()).within(Duration.ofMinutes(10)).run();
+        LocalCommand.Result run = LocalCommand.of(whole)
+                .in(folder())
+                .within(Duration.ofMinutes(10))
+                .run();
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         String shown = readme.substring(command.end()).split("\n```\n", 3)[1];
-        for (String line : shown.lines().filter(l -> !l.isBlank() && !l.equals("[…]")).toList()) {
+        for (String line :
+                shown.lines().filter(l -> !l.isBlank() && !l.equals("[…]")).toList()) {
             String varying =
-                    Pattern.quote(line)
-                            .replace("[…]", "\\E.*\\Q")
-                            .replaceAll("[0-9][0-9.]*s?", "\\\\E[0-9.ms]+\\\\Q");
+                    Pattern.quote(line).replace("[…]", "\\E.*\\Q").replaceAll("[0-9][0-9.]*s?", "\\\\E[0-9.ms]+\\\\Q");
             assertThat(run.out()).containsPattern("(?m)^" + varying + "$");
         }
         Matcher name = Pattern.compile("(?m)^run  (\\S+)").matcher(run.out());
@@ -140,14 +135,14 @@ final class LabCommandIT {
 
         assertThat(second.status()).isEqualTo(4);
         assertThat(second.err()).contains("rappel: a lab named it-command already exists");
-        assertThat(run("lab", "ssh", "--name", LAB, "etcd1", "sudo systemctl is-active etcd").out())
+        assertThat(run("lab", "ssh", "--name", LAB, "etcd1", "sudo systemctl is-active etcd")
+                        .out())
                 .isEqualTo("active\n");
     }
 
     @Test
     void root_sees_which_program_a_users_process_runs_as_on_any_host() throws Exception {
-        LocalCommand.Result exe =
-                run("lab", "ssh", "--name", LAB, "etcd2", "sudo readlink /proc/$(pidof etcd)/exe");
+        LocalCommand.Result exe = run("lab", "ssh", "--name", LAB, "etcd2", "sudo readlink /proc/$(pidof etcd)/exe");
 
         assertThat(exe.out()).isEqualTo("/usr/local/bin/etcd\n");
     }
@@ -155,29 +150,21 @@ final class LabCommandIT {
     @Test
     void etcdctl_reaches_the_cluster_and_gives_its_own_exit_status() throws Exception {
         assertThat(run("lab", "etcdctl", "--name", LAB, "put", "k", "v").out()).isEqualTo("OK\n");
-        assertThat(
-                        run(
-                                        "lab",
-                                        "etcdctl",
-                                        "--name",
-                                        LAB,
-                                        "get",
-                                        "k",
-                                        "--print-value-only",
-                                        "-w",
-                                        "simple")
-                                .out())
+        assertThat(run("lab", "etcdctl", "--name", LAB, "get", "k", "--print-value-only", "-w", "simple")
+                        .out())
                 .isEqualTo("v\n");
-        assertThat(run("lab", "etcdctl", "--name", LAB, "no-such-verb").status()).isNotZero();
+        assertThat(run("lab", "etcdctl", "--name", LAB, "no-such-verb").status())
+                .isNotZero();
     }
 
     @Test
     void a_fault_is_listed_by_status_until_it_is_undone() throws Exception {
-        assertThat(run("lab", "fault", "--name", LAB, "etcd3", "cut-peers").status()).isZero();
-        assertThat(run("lab", "status", "--name", LAB).out())
-                .contains("fault on etcd3: cut off ports 2380");
+        assertThat(run("lab", "fault", "--name", LAB, "etcd3", "cut-peers").status())
+                .isZero();
+        assertThat(run("lab", "status", "--name", LAB).out()).contains("fault on etcd3: cut off ports 2380");
 
-        assertThat(run("lab", "fault", "--name", LAB, "etcd3", "--undo").status()).isZero();
+        assertThat(run("lab", "fault", "--name", LAB, "etcd3", "--undo").status())
+                .isZero();
         assertThat(run("lab", "status", "--name", LAB).out()).contains("no faults");
     }
 
@@ -229,8 +216,7 @@ final class LabCommandIT {
         LocalCommand.Result config = run("lab", "up", "--name", "it-wrong", "--config", "ini");
         LocalCommand.Result name = run("lab", "up", "--name", "It/Wrong");
 
-        assertThat(List.of(members, version, config, name))
-                .allMatch(result -> result.status() == 64);
+        assertThat(List.of(members, version, config, name)).allMatch(result -> result.status() == 64);
         assertThat(members.err()).contains("cannot create a cluster of 0 members");
         assertThat(version.err()).contains("3.7").contains("3.7.1");
         assertThat(config.err()).contains("'ini'").contains("wrapper");
@@ -239,11 +225,10 @@ final class LabCommandIT {
 
     @Test
     void an_interrupted_up_leaves_nothing_behind() throws Exception {
-        Process up =
-                new ProcessBuilder(Launcher.commandLine("lab", "up", "--name", "it-interrupted"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process up = new ProcessBuilder(Launcher.commandLine("lab", "up", "--name", "it-interrupted"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         while (leftOf("it-interrupted").isEmpty()) {
             assertThat(up.isAlive()).isTrue();
             TimeUnit.MILLISECONDS.sleep(50);
@@ -259,9 +244,7 @@ final class LabCommandIT {
     /** Containers, networks and directories of a lab. */
     private static List<String> leftOf(String lab) throws Exception {
         String filter = "label=dev.rappel.lab=" + lab;
-        String docker =
-                docker("ps", "-aq", "--filter", filter)
-                        + docker("network", "ls", "-q", "--filter", filter);
+        String docker = docker("ps", "-aq", "--filter", filter) + docker("network", "ls", "-q", "--filter", filter);
         Path folder = CacheDirectory.ofThisUser().labs().resolve(lab);
         return (docker + (Files.exists(folder) ? folder : "")).lines().toList();
     }

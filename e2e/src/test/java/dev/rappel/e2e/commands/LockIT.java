@@ -24,32 +24,30 @@ import org.junit.jupiter.api.io.TempDir;
 @LabTest
 @Tag("commands")
 final class LockIT {
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
         site = Site.up("it-lock", 2, folder);
-        site.write(
-                "long.yml",
-                """
-                - hosts: host1
-                  become: true
-                  tasks:
-                    - name: Mark
-                      copy: {content: "first\\n", dest: /srv/mark}
-                    - name: Long work
-                      command: sleep 120
-                """);
-        site.write(
-                "quick.yml",
-                """
-                - hosts: all
-                  become: true
-                  tasks:
-                    - name: Mark
-                      copy: {content: "second\\n", dest: /srv/second}
-                """);
+        site.write("long.yml", """
+            - hosts: host1
+              become: true
+              tasks:
+                - name: Mark
+                  copy: {content: "first\\n", dest: /srv/mark}
+                - name: Long work
+                  command: sleep 120
+            """);
+        site.write("quick.yml", """
+            - hosts: all
+              become: true
+              tasks:
+                - name: Mark
+                  copy: {content: "second\\n", dest: /srv/second}
+            """);
     }
 
     @AfterAll
@@ -90,8 +88,7 @@ final class LockIT {
                     .contains("run " + holder + ", process " + first.pid())
                     .containsPattern("since 20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC")
                     .contains(
-                            "wait for it to finish",
-                            "ops@" + site.host("host1").address() + " kill ")
+                            "wait for it to finish", "ops@" + site.host("host1").address() + " kill ")
                     .contains("- host2  untouched");
             assertThat(site.on("host1", "ls /srv")).isEqualTo("mark\n");
             assertThat(site.on("host2", "ls /srv")).isEmpty();
@@ -101,9 +98,8 @@ final class LockIT {
     }
 
     @Test
-    void
-            a_run_that_is_killed_frees_its_hosts_at_once_and_its_journal_is_read_up_to_the_last_whole_line()
-                    throws Exception {
+    void a_run_that_is_killed_frees_its_hosts_at_once_and_its_journal_is_read_up_to_the_last_whole_line()
+            throws Exception {
         Process first = longRun(folder.resolve("killed.txt"));
         Path journal = site.lastRun().resolve("journal.jsonl");
 
@@ -120,10 +116,7 @@ final class LockIT {
                 .hasAtLeastOneElementOfType(Event.ChangeStarted.class)
                 .hasAtLeastOneElementOfType(Event.ActEnded.class);
         // What kill -9 leaves of a line that was being written.
-        Files.writeString(
-                journal,
-                "{\"seq\":" + (whole.size() + 1) + ",\"at\":\"2026-",
-                StandardOpenOption.APPEND);
+        Files.writeString(journal, "{\"seq\":" + (whole.size() + 1) + ",\"at\":\"2026-", StandardOpenOption.APPEND);
         assertThat(JournalReader.read(journal)).hasSameSizeAs(whole);
     }
 
@@ -147,23 +140,19 @@ final class LockIT {
 
     @Test
     void a_killed_run_is_reported_by_status_and_completed_by_resume() throws Exception {
-        site.write(
-                "steps.yml",
-                """
-                - hosts: host1
-                  become: true
-                  tasks:
-                    - name: First
-                      copy: {content: "first\\n", dest: /srv/first}
-                    - name: Wait
-                      command: {argv: [sh, -c, 'until [ -e /srv/go ]; do sleep 0.2; done']}
-                    - name: Last
-                      copy: {content: "{{word}}\\n", dest: /srv/last}
-                """);
+        site.write("steps.yml", """
+            - hosts: host1
+              become: true
+              tasks:
+                - name: First
+                  copy: {content: "first\\n", dest: /srv/first}
+                - name: Wait
+                  command: {argv: [sh, -c, 'until [ -e /srv/go ]; do sleep 0.2; done']}
+                - name: Last
+                  copy: {content: "{{word}}\\n", dest: /srv/last}
+            """);
         Path output = folder.resolve("steps.txt");
-        Process first =
-                site.started(
-                        output, "run", "-y", "steps.yml", "-i", "hosts.yml", "-e", "word=said");
+        Process first = site.started(output, "run", "-y", "steps.yml", "-i", "hosts.yml", "-e", "word=said");
         while (site.on("host1", "pgrep -x sleep").isBlank()) {
             assertThat(first.isAlive()).as(Files.readString(output)).isTrue();
             TimeUnit.MILLISECONDS.sleep(30);
@@ -191,23 +180,20 @@ final class LockIT {
     }
 
     @Test
-    void two_names_of_one_machine_do_not_lock_each_other_out_and_keep_others_away()
-            throws Exception {
+    void two_names_of_one_machine_do_not_lock_each_other_out_and_keep_others_away() throws Exception {
         site.write(
                 "names.yml",
                 site.inventory()
                         + "    again: {ansible_host: "
                         + site.host("host1").address()
                         + "}\n");
-        site.write(
-                "named.yml",
-                """
-                - hosts: [host1, again]
-                  become: true
-                  tasks:
-                    - copy: {content: "here\\n", dest: "/srv/{{inventory_hostname}}"}
-                    - command: {argv: [sh, -c, 'until [ -e /srv/go ]; do sleep 0.2; done']}
-                """);
+        site.write("named.yml", """
+            - hosts: [host1, again]
+              become: true
+              tasks:
+                - copy: {content: "here\\n", dest: "/srv/{{inventory_hostname}}"}
+                - command: {argv: [sh, -c, 'until [ -e /srv/go ]; do sleep 0.2; done']}
+            """);
         Path output = folder.resolve("names.txt");
         Process both = site.started(output, "run", "--yes", "named.yml", "-i", "names.yml");
         while (site.on("host1", "pgrep -x sleep").isBlank()) {

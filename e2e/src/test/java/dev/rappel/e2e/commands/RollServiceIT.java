@@ -29,7 +29,9 @@ final class RollServiceIT {
     private static final Path EXAMPLE = Path.of("../playbooks/examples/roll-service");
     private static final Path GOLDEN = Path.of("../cli/src/test/resources/roll-service");
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
@@ -63,7 +65,9 @@ final class RollServiceIT {
     private static void inventory(String ofHost2) throws Exception {
         StringBuilder text = new StringBuilder();
         text.append("all:\n  children:\n    hello:\n      vars:\n        ansible_user: ops\n");
-        text.append("        ansible_ssh_common_args: -F ").append(site.sshConfig()).append('\n');
+        text.append("        ansible_ssh_common_args: -F ")
+                .append(site.sshConfig())
+                .append('\n');
         text.append("        program: files/hello\n        version: 1.0.0\n      hosts:\n");
         for (String name : List.of("host1", "host2", "host3")) {
             LabHost host = site.host(name);
@@ -75,9 +79,7 @@ final class RollServiceIT {
     }
 
     private static void leads(String host, boolean leads) throws Exception {
-        site.on(
-                host,
-                leads ? "mkdir -p /srv/hello; touch /srv/hello/leader" : "rm -f /srv/hello/leader");
+        site.on(host, leads ? "mkdir -p /srv/hello; touch /srv/hello/leader" : "rm -f /srv/hello/leader");
     }
 
     private static LocalCommand.Result run(String version) throws Exception {
@@ -85,16 +87,7 @@ final class RollServiceIT {
     }
 
     private static String[] words(String command, String version, String... more) {
-        Stream<String> first =
-                Stream.of(
-                        command,
-                        "roll.yml",
-                        "-i",
-                        "hosts.yml",
-                        "-f",
-                        "1",
-                        "-e",
-                        "version=" + version);
+        Stream<String> first = Stream.of(command, "roll.yml", "-i", "hosts.yml", "-f", "1", "-e", "version=" + version);
         Stream<String> yes = command.equals("run") ? Stream.of("--yes") : Stream.of();
         return Stream.concat(Stream.concat(first, yes), Stream.of(more)).toArray(String[]::new);
     }
@@ -118,13 +111,13 @@ final class RollServiceIT {
 
     @Test
     void a_roll_shows_the_same_in_every_view_and_leaves_nothing_to_do() throws Exception {
-        LocalCommand.Result plan =
-                site.rappel(words("plan", "2.0.0", "--detailed-exitcode", "--out", "plan.json"))
-                        .run();
+        LocalCommand.Result plan = site.rappel(words("plan", "2.0.0", "--detailed-exitcode", "--out", "plan.json"))
+                .run();
         assertThat(plan.status()).as(plan.err()).isEqualTo(2);
         golden("plan.txt", plan.out());
 
-        LocalCommand.Result plain = site.rappel("run", "--yes", "-f", "1", "plan.json").run();
+        LocalCommand.Result plain =
+                site.rappel("run", "--yes", "-f", "1", "plan.json").run();
         assertThat(plain.status()).as(plain.out() + plain.err()).isZero();
         golden("plain.txt", plain.out());
         assertThat(rolled()).containsExactly("host1", "host2", "host3");
@@ -145,11 +138,10 @@ final class RollServiceIT {
                         .collect(Collectors.joining("\n", "", "\n")));
         assertThat(versions()).containsExactly("4.0.0", "4.0.0", "4.0.0");
 
-        LocalCommand.Result report = site.rappel("report", "--out", "report.html").run();
+        LocalCommand.Result report =
+                site.rappel("report", "--out", "report.html").run();
         assertThat(report.status()).as(report.err()).isZero();
-        assertThat(folder.resolve("report.html"))
-                .content()
-                .contains("Done.", "4.0.0", "interrupted for");
+        assertThat(folder.resolve("report.html")).content().contains("Done.", "4.0.0", "interrupted for");
 
         LocalCommand.Result again =
                 site.rappel(words("plan", "4.0.0", "--detailed-exitcode")).run();
@@ -160,48 +152,44 @@ final class RollServiceIT {
 
     @Test
     void a_roll_stops_at_a_service_that_ends_after_its_start() throws Exception {
-        site.write(
-                "late.yml",
-                """
-                - hosts: host1:host2
-                  become: true
-                  strategy: {serial: 1, soak: 5s}
-                  tasks:
-                    - copy:
-                        content: "[Service]\\nExecStart=/bin/sh -c 'sleep 2; exit 3'\\n"
-                        dest: /etc/systemd/system/late.service
-                        mode: "0644"
-                    - systemd: {name: late.service, state: started}
-                """);
-        LocalCommand.Result run = site.rappel("run", "--yes", "late.yml", "-i", "hosts.yml").run();
+        site.write("late.yml", """
+            - hosts: host1:host2
+              become: true
+              strategy: {serial: 1, soak: 5s}
+              tasks:
+                - copy:
+                    content: "[Service]\\nExecStart=/bin/sh -c 'sleep 2; exit 3'\\n"
+                    dest: /etc/systemd/system/late.service
+                    mode: "0644"
+                - systemd: {name: late.service, state: started}
+            """);
+        LocalCommand.Result run =
+                site.rappel("run", "--yes", "late.yml", "-i", "hosts.yml").run();
         assertThat(run.status()).as(run.out() + run.err()).isEqualTo(8);
         assertThat(run.out()).contains("has stopped since it was started");
         for (String host : List.of("host1", "host2")) {
-            assertThat(site.on(host, "find /etc/systemd/system -name late.service")).isEmpty();
+            assertThat(site.on(host, "find /etc/systemd/system -name late.service"))
+                    .isEmpty();
         }
     }
 
     @Test
     void names_of_one_machine_do_not_disturb_each_other() throws Exception {
         String one = "ansible_host: " + site.host("host1").address();
-        site.write(
-                "twice.yml",
-                """
-                all:
-                  vars: {ansible_user: ops, ansible_ssh_common_args: -F %s}
-                  hosts: {a: {%s}, b: {%s}, c: {%s}}
-                """
-                        .formatted(site.sshConfig(), one, one, one));
-        site.write(
-                "copy.yml",
-                """
-                - hosts: all
-                  become: true
-                  tasks:
-                    - copy: {content: "same", dest: /srv/twice, mode: "0644"}
-                    - lineinfile: {path: /srv/names, line: "{{inventory_hostname}}", create: true}
-                """);
-        LocalCommand.Result run = site.rappel("run", "--yes", "copy.yml", "-i", "twice.yml").run();
+        site.write("twice.yml", """
+            all:
+              vars: {ansible_user: ops, ansible_ssh_common_args: -F %s}
+              hosts: {a: {%s}, b: {%s}, c: {%s}}
+            """.formatted(site.sshConfig(), one, one, one));
+        site.write("copy.yml", """
+            - hosts: all
+              become: true
+              tasks:
+                - copy: {content: "same", dest: /srv/twice, mode: "0644"}
+                - lineinfile: {path: /srv/names, line: "{{inventory_hostname}}", create: true}
+            """);
+        LocalCommand.Result run =
+                site.rappel("run", "--yes", "copy.yml", "-i", "twice.yml").run();
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         assertThat(run.out()).contains("Done. 3 hosts, 3 changed");
         assertThat(site.on("host1", "cat /srv/twice; sort /srv/names; rm /srv/twice /srv/names"))
@@ -219,25 +207,18 @@ final class RollServiceIT {
 
     @Test
     void a_host_is_not_interrupted_while_the_plays_own_guard_says_no() throws Exception {
-        site.write(
-                "guarded.yml",
-                Files.readString(folder.resolve("roll.yml"))
-                        .replace(
-                                "    soak: 1s\n",
-                                """
-                                    soak: 1s
-                                    guard:
-                                      - name: No backup is being made
-                                        command: {argv: [test, "!", -e, /run/backup], read_only: true}
-                                """));
+        site.write("guarded.yml", Files.readString(folder.resolve("roll.yml")).replace("    soak: 1s\n", """
+                soak: 1s
+                guard:
+                  - name: No backup is being made
+                    command: {argv: [test, "!", -e, /run/backup], read_only: true}
+            """));
         site.on("host2", "touch /run/backup");
         String before = site.on("host2", "systemctl show -p MainPID hello");
-        LocalCommand.Result result =
-                site.rappel(
-                                Stream.of(words("run", "2.0.0"))
-                                        .map(word -> word.equals("roll.yml") ? "guarded.yml" : word)
-                                        .toArray(String[]::new))
-                        .run();
+        LocalCommand.Result result = site.rappel(Stream.of(words("run", "2.0.0"))
+                        .map(word -> word.equals("roll.yml") ? "guarded.yml" : word)
+                        .toArray(String[]::new))
+                .run();
         site.on("host2", "rm /run/backup");
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
         assertThat(result.out()).contains("\"No backup is being made\" fails");
@@ -246,9 +227,7 @@ final class RollServiceIT {
     }
 
     @Test
-    void
-            a_host_whose_new_version_does_not_run_serves_the_old_one_again_and_the_next_is_not_touched()
-                    throws Exception {
+    void a_host_whose_new_version_does_not_run_serves_the_old_one_again_and_the_next_is_not_touched() throws Exception {
         inventory(", program: files/broken");
         String before = site.on("host3", "systemctl show -p MainPID hello");
 
@@ -278,9 +257,7 @@ final class RollServiceIT {
 
     @Test
     void a_leader_that_moves_during_the_roll_is_still_the_last() throws Exception {
-        site.write(
-                "slow.yml",
-                Files.readString(folder.resolve("roll.yml")).replace("soak: 1s", "soak: 6s"));
+        site.write("slow.yml", Files.readString(folder.resolve("roll.yml")).replace("soak: 1s", "soak: 6s"));
         String[] words = words("run", "2.0.0");
         words[1] = "slow.yml";
         Path output = folder.resolve("moving.txt");
@@ -303,24 +280,22 @@ final class RollServiceIT {
 
     /** Compares with what is kept, all that differs from run to run masked. */
     private static void golden(String name, String seen) throws Exception {
-        String masked =
-                seen.replace(folder.toRealPath().toString(), "SITE")
-                        .replace(folder.toString(), "SITE")
-                        .replace(site.sshConfig().toString(), "LAB/ssh_config")
-                        .replaceAll("20\\d\\d-\\d\\d-\\d\\dT[0-9:.]+Z", "TIME")
-                        .replaceAll("\\d{8}-\\d{6}-[0-9A-Z]{3}\\b", "RUN")
-                        .replaceAll("\"id\":\"[0-9A-Z]{3}\"", "\"id\":\"PLAN\"")
-                        .replaceAll("observed \\d\\d:\\d\\d:\\d\\d", "observed TIME")
-                        .replaceAll("\\b\\d+(m\\d+)?\\.?\\d*s(?=[\\s).]|$)", "TOOK")
-                        .replaceAll("\\b1?\\d+\\.\\d+\\.\\d+\\.\\d+\\b", "ADDRESS")
-                        .replaceAll(
-                                "\"(took|seconds|elapsed|main_pid|MainPID|duration|inode|start|by|process)\":(\"[^\"]*\"|[0-9.E-]+|\\{[^}]*\\})",
-                                "\"$1\":\"VARIES\"")
-                        .replaceAll("\\b[0-9a-f]{32}\\b", "INVOCATION")
-                        .replaceAll("(hosts.yml\",\"sha256\":\")[0-9a-f]+", "$1HASH")
-                        // What a module runs on a host is its own business.
-                        .replaceAll(
-                                "\"script\":\"(?:[^\"\\\\]|\\\\.)*+\"", "\"script\":\"SCRIPT\"");
+        String masked = seen.replace(folder.toRealPath().toString(), "SITE")
+                .replace(folder.toString(), "SITE")
+                .replace(site.sshConfig().toString(), "LAB/ssh_config")
+                .replaceAll("20\\d\\d-\\d\\d-\\d\\dT[0-9:.]+Z", "TIME")
+                .replaceAll("\\d{8}-\\d{6}-[0-9A-Z]{3}\\b", "RUN")
+                .replaceAll("\"id\":\"[0-9A-Z]{3}\"", "\"id\":\"PLAN\"")
+                .replaceAll("observed \\d\\d:\\d\\d:\\d\\d", "observed TIME")
+                .replaceAll("\\b\\d+(m\\d+)?\\.?\\d*s(?=[\\s).]|$)", "TOOK")
+                .replaceAll("\\b1?\\d+\\.\\d+\\.\\d+\\.\\d+\\b", "ADDRESS")
+                .replaceAll(
+                        "\"(took|seconds|elapsed|main_pid|MainPID|duration|inode|start|by|process)\":(\"[^\"]*\"|[0-9.E-]+|\\{[^}]*\\})",
+                        "\"$1\":\"VARIES\"")
+                .replaceAll("\\b[0-9a-f]{32}\\b", "INVOCATION")
+                .replaceAll("(hosts.yml\",\"sha256\":\")[0-9a-f]+", "$1HASH")
+                // What a module runs on a host is its own business.
+                .replaceAll("\"script\":\"(?:[^\"\\\\]|\\\\.)*+\"", "\"script\":\"SCRIPT\"");
         Path file = GOLDEN.resolve(name);
         if ("write".equals(System.getenv("RAPPEL_GOLDEN"))) {
             Files.createDirectories(GOLDEN);

@@ -25,35 +25,36 @@ final class SecretsIT {
     /** In two halves, so that what looks for them does not carry them itself. */
     private static final List<String> SECRETS = List.of("hunter" + "2-Xq9wz", "tok-7Zz" + "81kQ");
 
-    private static final String PLAYBOOK =
-            """
-            - name: Secrets
-              hosts: host1
-              become: true
-              secrets: [token]
-              vars:
-                password: !secret %s
-                token: %s
-              tasks:
-                - name: Template
-                  template: {src: app.conf, dest: /srv/app.conf, mode: "0600"}
-                - name: Content
-                  copy: {content: "{{password}}\\n", dest: /srv/content, mode: "0600"}
-                - name: Environment and input
-                  command:
-                    argv: [/bin/sh, -c, 'cat >/srv/input; printf "%%s" "$APP_TOKEN" >/srv/token; sleep 2']
-                    environment: {APP_TOKEN: "{{token}}"}
-                    stdin: "{{password}}"
-                - name: Answer
-                  command: {argv: [cat, /srv/input, /srv/token], read_only: true}
-                  register: answer
-                - name: Shown
-                  debug: {msg: "it says {{answer.stdout}} and {{token}}"}
-                - name: Last
-                  command: {argv: [/bin/sh, -c, 'cat /srv/input /srv/token >&2; exit %s'], creates: /srv/never}
-            """;
+    private static final String PLAYBOOK = """
+        - name: Secrets
+          hosts: host1
+          become: true
+          secrets: [token]
+          vars:
+            password: !secret %s
+            token: %s
+          tasks:
+            - name: Template
+              template: {src: app.conf, dest: /srv/app.conf, mode: "0600"}
+            - name: Content
+              copy: {content: "{{password}}\\n", dest: /srv/content, mode: "0600"}
+            - name: Environment and input
+              command:
+                argv: [/bin/sh, -c, 'cat >/srv/input; printf "%%s" "$APP_TOKEN" >/srv/token; sleep 2']
+                environment: {APP_TOKEN: "{{token}}"}
+                stdin: "{{password}}"
+            - name: Answer
+              command: {argv: [cat, /srv/input, /srv/token], read_only: true}
+              register: answer
+            - name: Shown
+              debug: {msg: "it says {{answer.stdout}} and {{token}}"}
+            - name: Last
+              command: {argv: [/bin/sh, -c, 'cat /srv/input /srv/token >&2; exit %s'], creates: /srv/never}
+        """;
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
@@ -82,10 +83,7 @@ final class SecretsIT {
     private static List<Path> leftBehind() throws Exception {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile)
-                    .filter(f ->
-                            !f.endsWith("secrets.yml")
-                                    && !f.endsWith("fails.yml")
-                                    && !f.endsWith("blocked.yml"))
+                    .filter(f -> !f.endsWith("secrets.yml") && !f.endsWith("fails.yml") && !f.endsWith("blocked.yml"))
                     .toList();
         }
     }
@@ -99,11 +97,9 @@ final class SecretsIT {
     }
 
     @Test
-    void neither_plan_nor_journal_nor_log_nor_console_nor_process_lists_show_one()
-            throws Exception {
-        LocalCommand.Result plan =
-                site.rappel("plan", "-v", "secrets.yml", "-i", "hosts.yml", "--out", "plan.json")
-                        .run();
+    void neither_plan_nor_journal_nor_log_nor_console_nor_process_lists_show_one() throws Exception {
+        LocalCommand.Result plan = site.rappel("plan", "-v", "secrets.yml", "-i", "hosts.yml", "--out", "plan.json")
+                .run();
         assertThat(plan.status()).as(plan.err()).isZero();
         hidden("plan", plan.out() + plan.err());
 
@@ -112,13 +108,12 @@ final class SecretsIT {
         StringBuilder processes = new StringBuilder();
         boolean slept = false;
         while (run.isAlive()) {
-            String seen =
-                    site.on(
-                            "host1",
-                            "cat /proc/[0-9]*/cmdline | tr '\\0' ' ';"
-                                    // What any other user may read.
-                                    + " su nobody -s /bin/sh -c 'cat /proc/[0-9]*/cmdline"
-                                    + " /proc/[0-9]*/environ 2>/dev/null' | tr '\\0' ' '");
+            String seen = site.on(
+                    "host1",
+                    "cat /proc/[0-9]*/cmdline | tr '\\0' ' ';"
+                            // What any other user may read.
+                            + " su nobody -s /bin/sh -c 'cat /proc/[0-9]*/cmdline"
+                            + " /proc/[0-9]*/environ 2>/dev/null' | tr '\\0' ' '");
             slept |= seen.contains("sleep 2");
             processes.append(seen);
             TimeUnit.MILLISECONDS.sleep(20);
@@ -135,13 +130,14 @@ final class SecretsIT {
     @Test
     void json_lines_and_a_failure_that_quotes_the_program_show_none() throws Exception {
         List<LocalCommand.Result> results = new ArrayList<>();
-        results.add(
-                site.rappel("plan", "--json", "fails.yml", "-i", "hosts.yml", "--no-save").run());
-        results.add(
-                site.rappel("run", "--yes", "--json", "-v", "fails.yml", "-i", "hosts.yml").run());
+        results.add(site.rappel("plan", "--json", "fails.yml", "-i", "hosts.yml", "--no-save")
+                .run());
+        results.add(site.rappel("run", "--yes", "--json", "-v", "fails.yml", "-i", "hosts.yml")
+                .run());
         assertThat(results.getLast().status()).as(results.getLast().out()).isEqualTo(9);
         assertThat(results.getLast().out()).contains("\"run_ended\"", "•••");
-        results.add(site.rappel("run", "--yes", "-v", "fails.yml", "-i", "hosts.yml").run());
+        results.add(site.rappel("run", "--yes", "-v", "fails.yml", "-i", "hosts.yml")
+                .run());
         assertThat(results.getLast().out()).contains("exited with status 3", "| •••");
 
         results.forEach(r -> hidden(r.words().toString(), r.out() + r.err()));
@@ -151,17 +147,14 @@ final class SecretsIT {
     /** The second is cut where it is shown, in the middle of the secret. */
     @Test
     void a_blocked_run_shows_no_secret() throws Exception {
-        site.write(
-                "blocked.yml",
-                """
-                - hosts: host1
-                  vars: {password: !secret %s}
-                  tasks:
-                    - command: {argv: [echo, "%s{{password}}"], read_only: true}
-                      register: answer
-                    - assert: {that: answer.stdout == "x", fail_msg: "not {{password}}"}
-                """
-                        .formatted(SECRETS.getFirst(), "x".repeat(143)));
+        site.write("blocked.yml", """
+            - hosts: host1
+              vars: {password: !secret %s}
+              tasks:
+                - command: {argv: [echo, "%s{{password}}"], read_only: true}
+                  register: answer
+                - assert: {that: answer.stdout == "x", fail_msg: "not {{password}}"}
+            """.formatted(SECRETS.getFirst(), "x".repeat(143)));
         LocalCommand.Result run =
                 site.rappel("run", "--yes", "blocked.yml", "-i", "hosts.yml").run();
         assertThat(run.err()).contains("nothing was touched", "not •••", "xxx");
@@ -170,7 +163,8 @@ final class SecretsIT {
 
     @Test
     void the_programs_and_files_that_need_them_do_get_them() throws Exception {
-        LocalCommand.Result _ = site.rappel("run", "--yes", "secrets.yml", "-i", "hosts.yml").run();
+        LocalCommand.Result _ =
+                site.rappel("run", "--yes", "secrets.yml", "-i", "hosts.yml").run();
 
         assertThat(site.on("host1", "cat /srv/input").strip()).isEqualTo(SECRETS.getFirst());
         assertThat(site.on("host1", "cat /srv/token").strip()).isEqualTo(SECRETS.getLast());

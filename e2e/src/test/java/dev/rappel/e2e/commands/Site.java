@@ -25,15 +25,13 @@ import java.util.stream.Stream;
 /** A folder to work in, as a user has one, and hosts of a lab to work on. */
 public final class Site {
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
-    private static final ProgressListener QUIET =
-            what ->
-                    new ProgressListener.Step() {
-                        @Override
-                        public void done() {}
+    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {
+        @Override
+        public void done() {}
 
-                        @Override
-                        public void done(String outcome) {}
-                    };
+        @Override
+        public void done(String outcome) {}
+    };
 
     private final DockerCli docker;
     private final LabHosts hosts;
@@ -139,7 +137,8 @@ public final class Site {
     /** Standard output goes where a shell's words say, such as into a file or a pipe. */
     LocalCommand.Result shell(String words, String where) throws Exception {
         String line = quoted(Launcher.commandLine(words.split(" ", -1)));
-        return prepared(List.of("bash", "-c", "set -o pipefail; " + line + " " + where)).run();
+        return prepared(List.of("bash", "-c", "set -o pipefail; " + line + " " + where))
+                .run();
     }
 
     /**
@@ -148,20 +147,18 @@ public final class Site {
      */
     Person person(String... words) throws IOException {
         Files.deleteIfExists(screen());
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                // Whoever tests in the background ignores Ctrl-C, and hands that
-                                // on.
-                                "env",
-                                "--default-signal=INT",
-                                "script",
-                                "-qefc",
-                                "stty cols 100 rows 40; exec "
-                                        + quoted(Launcher.commandLine(words)),
-                                screen().toString())
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        ProcessBuilder builder = new ProcessBuilder(
+                        // Whoever tests in the background ignores Ctrl-C, and hands that
+                        // on.
+                        "env",
+                        "--default-signal=INT",
+                        "script",
+                        "-qefc",
+                        "stty cols 100 rows 40; exec " + quoted(Launcher.commandLine(words)),
+                        screen().toString())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("RAPPEL_STATE", directory.resolve("state").toString());
         builder.environment().put("LC_ALL", "C.UTF-8");
         builder.environment().put("TERM", "xterm");
@@ -223,11 +220,10 @@ public final class Site {
 
     /** The same as a process that the test ends itself. */
     public Process started(Path output, String... words) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(Launcher.commandLine(words))
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile());
+        ProcessBuilder builder = new ProcessBuilder(Launcher.commandLine(words))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
         builder.environment().put("RAPPEL_STATE", directory.resolve("state").toString());
         builder.environment().put("LC_ALL", "C.UTF-8");
         return builder.start();

@@ -19,31 +19,31 @@ import org.junit.jupiter.api.io.TempDir;
 final class TerminalIT {
     private static final String CTRL_C = "\u0003";
     private static final String CTRL_D = "\u0004";
-    private static final String LONG =
-            """
-            - name: Long
-              hosts: all
-              become: true
-              strategy: {serial: 1, confirm: true}
-              tasks:
-                - name: A mark
-                  copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
-                - name: Long work
-                  command: sleep 5
-                - name: Another mark
-                  copy: {content: "touched\\n", dest: /srv/mark2, mode: "0644"}
-            """;
+    private static final String LONG = """
+        - name: Long
+          hosts: all
+          become: true
+          strategy: {serial: 1, confirm: true}
+          tasks:
+            - name: A mark
+              copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
+            - name: Long work
+              command: sleep 5
+            - name: Another mark
+              copy: {content: "touched\\n", dest: /srv/mark2, mode: "0644"}
+        """;
 
-    private static final String TOUCH =
-            """
-            - hosts: all
-              become: true
-              tasks:
-                - name: A mark
-                  copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
-            """;
+    private static final String TOUCH = """
+        - hosts: all
+          become: true
+          tasks:
+            - name: A mark
+              copy: {content: "touched\\n", dest: /srv/mark, mode: "0644"}
+        """;
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Site site;
 
     @BeforeAll
@@ -160,10 +160,9 @@ final class TerminalIT {
 
     @Test
     void a_dumb_terminal_gets_plain_lines() throws Exception {
-        LocalCommand.Result dumb =
-                site.atTerminal("run", "--yes", "touch.yml", "-i", "hosts.yml")
-                        .with("TERM", "dumb")
-                        .run();
+        LocalCommand.Result dumb = site.atTerminal("run", "--yes", "touch.yml", "-i", "hosts.yml")
+                .with("TERM", "dumb")
+                .run();
         assertThat(dumb.status()).as(dumb.out()).isZero();
         assertThat(site.written()).contains("✓ host1  A mark").doesNotContain("\u001b");
     }

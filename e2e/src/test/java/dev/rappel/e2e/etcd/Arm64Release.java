@@ -30,10 +30,9 @@ final class Arm64Release {
             Files.write(folder.resolve(top).resolve(name), program());
         }
         Path archive = folder.resolve(top + ".tar.gz");
-        LocalCommand.Result packed =
-                LocalCommand.of("tar", "-czf", archive.toString(), "-C", folder.toString(), top)
-                        .within(Duration.ofSeconds(30))
-                        .run();
+        LocalCommand.Result packed = LocalCommand.of("tar", "-czf", archive.toString(), "-C", folder.toString(), top)
+                .within(Duration.ofSeconds(30))
+                .run();
         assertThat(packed.ok()).as(packed.err()).isTrue();
         return archive;
     }

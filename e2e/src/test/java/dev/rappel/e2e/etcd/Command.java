@@ -38,12 +38,11 @@ public record Command(Path directory) {
 
     /** Runs {@code rappel} with these arguments to completion, and prints its output. */
     LocalCommand.Result run(List<String> arguments) throws Failure, InterruptedException {
-        LocalCommand.Result result =
-                LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
-                        .in(directory)
-                        .with("RAPPEL_STATE", directory.resolve("state").toString())
-                        .within(TIMEOUT)
-                        .run();
+        LocalCommand.Result result = LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
+                .in(directory)
+                .with("RAPPEL_STATE", directory.resolve("state").toString())
+                .within(TIMEOUT)
+                .run();
         System.out.println("--- rappel " + arguments.getFirst() + ": " + result.status());
         System.out.println(result.out() + result.err());
         return result;
@@ -54,25 +53,20 @@ public record Command(Path directory) {
         Pattern pattern = Pattern.compile(event);
         Pattern process = Pattern.compile("\"process\":([0-9]+)");
         AtomicLong pid = new AtomicLong();
-        LocalCommand.Result result =
-                LocalCommand.of(
-                                Launcher.commandLine(
-                                        Stream.concat(arguments.stream(), Stream.of("--json"))
-                                                .toArray(String[]::new)))
-                        .in(directory)
-                        .with("RAPPEL_STATE", directory.resolve("state").toString())
-                        .within(TIMEOUT)
-                        .onLine(line -> {
-                            process.matcher(line)
-                                    .results()
-                                    .forEach(match ->
-                                            pid.compareAndSet(0, Long.parseLong(match.group(1))));
-                            if (pattern.matcher(line).find()) {
-                                ProcessHandle.of(pid.get())
-                                        .ifPresent(ProcessHandle::destroyForcibly);
-                            }
-                        })
-                        .run();
+        LocalCommand.Result result = LocalCommand.of(Launcher.commandLine(
+                        Stream.concat(arguments.stream(), Stream.of("--json")).toArray(String[]::new)))
+                .in(directory)
+                .with("RAPPEL_STATE", directory.resolve("state").toString())
+                .within(TIMEOUT)
+                .onLine(line -> {
+                    process.matcher(line)
+                            .results()
+                            .forEach(match -> pid.compareAndSet(0, Long.parseLong(match.group(1))));
+                    if (pattern.matcher(line).find()) {
+                        ProcessHandle.of(pid.get()).ifPresent(ProcessHandle::destroyForcibly);
+                    }
+                })
+                .run();
         assertThat(result.out()).containsPattern(pattern);
     }
 

@@ -17,29 +17,25 @@ public final class DefragIT {
     public static final int QUOTA = 24_000_000;
 
     /** One key is written until its old values fill the quota. */
-    public static final String FILL =
-            """
-            head -c 1000000 /dev/zero | tr '\\0' x > /tmp/value
-            for i in $(seq 40); do
-              /usr/local/bin/etcdctl --endpoints "$1" put filler < /tmp/value >/dev/null || exit 0
-            done
-            exit 1
-            """;
+    public static final String FILL = """
+        head -c 1000000 /dev/zero | tr '\\0' x > /tmp/value
+        for i in $(seq 40); do
+          /usr/local/bin/etcdctl --endpoints "$1" put filler < /tmp/value >/dev/null || exit 0
+        done
+        exit 1
+        """;
 
     @Test
     void a_full_cluster_accepts_writes_again(TestSite site) throws Exception {
 
         TestRoll roll =
-                site.cluster(
-                        ClusterSpec.of(3, TestSite.NEW)
-                                .flag("quota-backend-bytes", Integer.toString(QUOTA)));
+                site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("quota-backend-bytes", Integer.toString(QUOTA)));
         String url = roll.cluster().members().getFirst().clientUrl();
         LocalCommand.Result full = roll.host("etcd1").exec(FILL, url);
         assertThat(full.ok()).as(full.out() + full.err()).isTrue();
         assertThat(roll.cluster().etcdctl("put", "a", "b").err()).contains("space exceeded");
 
-        LocalCommand.Result done =
-                roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-defrag.yml"), "-y");
+        LocalCommand.Result done = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-defrag.yml"), "-y");
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         assertThat(done.out()).contains("were old revisions");
         assertThat(roll.cluster().etcdctl("put", "a", "b").ok()).isTrue();
@@ -47,10 +43,7 @@ public final class DefragIT {
                 .hasSize(3);
 
         LocalCommand.Result again =
-                roll.rappel(
-                        "plan",
-                        Command.PLAYBOOKS.resolve("etcd-defrag.yml"),
-                        "--detailed-exitcode");
+                roll.rappel("plan", Command.PLAYBOOKS.resolve("etcd-defrag.yml"), "--detailed-exitcode");
         assertThat(again.status()).as(again.out() + again.err()).isZero();
     }
 }

@@ -46,15 +46,13 @@ final class Downgrade34IT {
     @BeforeAll
     static void up() throws Exception {
         Optional<Release> release =
-                ReleaseStore.ofThisUser()
-                        .obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.SILENT);
+                ReleaseStore.ofThisUser().obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.SILENT);
         assumeTrue(
                 release.isPresent(),
-                () ->
-                        "skipped: etcd-v"
-                                + LAST
-                                + "-linux-amd64.tar.gz is not available; put it and its"
-                                + " SHA256SUMS into a directory and set RAPPEL_RELEASES to it");
+                () -> "skipped: etcd-v"
+                        + LAST
+                        + "-linux-amd64.tar.gz is not available; put it and its"
+                        + " SHA256SUMS into a directory and set RAPPEL_RELEASES to it");
         last = release.orElseThrow();
         site = TestSite.up("e2e34-down", 5, HostOptions.standard());
     }
@@ -74,8 +72,7 @@ final class Downgrade34IT {
     void three_members_are_downgraded_under_load_and_survive_restarts() throws Exception {
         TestRoll roll = site.cluster(spec(3));
         roll.lead("etcd2");
-        LocalCommand.Result plan =
-                roll.rappel("plan", Playbook34.SHIPPED, Playbook34.to(last, "--out", "plan.json"));
+        LocalCommand.Result plan = roll.rappel("plan", Playbook34.SHIPPED, Playbook34.to(last, "--out", "plan.json"));
         assertThat(plan.status()).as(plan.out() + plan.err()).isZero();
         assertThat(plan.out())
                 .contains("+ next-cluster-version-compatible=true", "3.5.33 → " + LAST)
@@ -113,22 +110,18 @@ final class Downgrade34IT {
     /** The key format and the use of a separate WAL directory vary with the style. */
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
-    void a_single_member_is_downgraded_in_every_configuration_style(ConfigStyle style)
-            throws Exception {
+    void a_single_member_is_downgraded_in_every_configuration_style(ConfigStyle style) throws Exception {
         int index = List.of(ConfigStyle.values()).indexOf(style);
         KeyFormat[] formats = KeyFormat.values();
         ClusterSpec spec =
-                ClusterSpec.of(1, Playbook34.OLD)
-                        .style(style)
-                        .tls(TlsMode.mutual(formats[index % formats.length]));
+                ClusterSpec.of(1, Playbook34.OLD).style(style).tls(TlsMode.mutual(formats[index % formats.length]));
         downgrade(index % 2 == 0 ? spec.withSeparateWal() : spec);
     }
 
     @Test
     void a_downgrade_is_rolled_back_with_the_binaries_kept_on_the_hosts() throws Exception {
         TestRoll roll = site.cluster(spec(3));
-        LocalCommand.Result down =
-                roll.rappel("run", Playbook34.SHIPPED, Playbook34.to(last, "-y"));
+        LocalCommand.Result down = roll.rappel("run", Playbook34.SHIPPED, Playbook34.to(last, "-y"));
         assertThat(down.status()).as(down.out() + down.err()).isZero();
         LocalCommand.Result back;
         LoadReport report;
@@ -169,10 +162,7 @@ final class Downgrade34IT {
 
     private static void assertNoChanges(TestRoll roll) throws Exception {
         LocalCommand.Result again =
-                roll.rappel(
-                        "plan",
-                        Playbook34.SHIPPED,
-                        Playbook34.to(last, "--no-save", "--detailed-exitcode"));
+                roll.rappel("plan", Playbook34.SHIPPED, Playbook34.to(last, "--no-save", "--detailed-exitcode"));
         assertThat(again.status()).as(again.out() + again.err()).isZero();
     }
 

@@ -30,15 +30,12 @@ final class Downgrade36IT {
     private static final int RATE = 100;
 
     @Test
-    void members_with_a_config_file_are_downgraded_and_rolled_back_without_data_loss(TestSite site)
-            throws Exception {
+    void members_with_a_config_file_are_downgraded_and_rolled_back_without_data_loss(TestSite site) throws Exception {
 
-        TestRoll roll =
-                site.cluster(
-                        ClusterSpec.of(3, OLD)
-                                .tls(TlsMode.mutual(KeyFormat.PKCS8))
-                                .style(ConfigStyle.FILE)
-                                .flag("watch-progress-notify-interval", "5m"));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, OLD)
+                .tls(TlsMode.mutual(KeyFormat.PKCS8))
+                .style(ConfigStyle.FILE)
+                .flag("watch-progress-notify-interval", "5m"));
         LocalCommand.Result first = roll.run();
         assertThat(first.status()).as(first.out() + first.err()).isZero();
         roll.lead("etcd2");
@@ -47,13 +44,7 @@ final class Downgrade36IT {
         LoadReport report;
         LocalCommand.Result down;
         try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(RATE))) {
-            down =
-                    roll.rappel(
-                            "run",
-                            Command.PLAYBOOKS.resolve("etcd-downgrade-3.6-to-3.5.yml"),
-                            "-y",
-                            "-e",
-                            archive);
+            down = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-downgrade-3.6-to-3.5.yml"), "-y", "-e", archive);
             report = clients.stop();
         }
         assertThat(down.status()).as(down.out() + down.err()).isZero();
@@ -63,8 +54,7 @@ final class Downgrade36IT {
         assertThat(report.leadership().changes()).isEqualTo(1);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
 
-        LocalCommand.Result back =
-                roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.6.yml"), "-y");
+        LocalCommand.Result back = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.6.yml"), "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
         roll.assertAllOn(NEW.toString());
 
@@ -73,8 +63,7 @@ final class Downgrade36IT {
         LocalCommand.Result missing = roll.rappel("plan", cancel);
         assertThat(missing.status()).as(missing.out() + missing.err()).isEqualTo(4);
         assertThat(missing.out()).contains("and etcd3 does not", "-e etcd_old_archive=");
-        LocalCommand.Result later =
-                roll.rappel("plan", cancel, "-e", "etcd_old_archive=" + later(site));
+        LocalCommand.Result later = roll.rappel("plan", cancel, "-e", "etcd_old_archive=" + later(site));
         assertThat(later.status()).as(later.out() + later.err()).isZero();
         assertThat(later.out()).contains("3.6.14 → 3.7.4", "0 blocked");
         assertThat(roll.host("etcd3").exec("systemctl start etcd").ok()).isTrue();

@@ -58,8 +58,8 @@ final class Downgrade37IT {
         assertThat(roll.versions().values()).containsOnly("3.7.1");
 
         // Baseline: the requests that a leadership transfer alone fails under this load.
-        long baseline =
-                LeadershipTransferCost.cost(roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
+        long baseline = LeadershipTransferCost.cost(
+                roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
         roll.lead("etcd2");
 
         LoadReport report;
@@ -78,8 +78,7 @@ final class Downgrade37IT {
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         roll.assertAllOn(NEW.toString());
         assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(report.writes().failed() + report.reads().failed())
-                .isLessThanOrEqualTo(baseline);
+        assertThat(report.writes().failed() + report.reads().failed()).isLessThanOrEqualTo(baseline);
         assertThat(report.leadership().changes()).isEqualTo(1);
         assertOneAtATime(roll);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
@@ -88,8 +87,7 @@ final class Downgrade37IT {
         assertNoChanges(roll);
         assertSnapshotRestores(roll);
 
-        LocalCommand.Result back =
-                roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
+        LocalCommand.Result back = roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
         roll.assertAllOn(OLD.toString());
         assertThat(roll.keys("seed/")).isEqualTo(KEYS);
@@ -99,29 +97,20 @@ final class Downgrade37IT {
     @Test
     void members_that_would_not_come_back_block_the_plan() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
-        roll.host("etcd1")
-                .exec(
-                        """
-                        mkdir -p /etc/systemd/system/etcd.service.d
-                        printf '[Service]\\nEnvironment=ETCD_NAME=etcd1\\n' \
-                          > /etc/systemd/system/etcd.service.d/zz-test.conf
-                        systemctl daemon-reload
-                        """);
-        roll.host("etcd2")
-                .exec(
-                        """
-                        cd /etc/etcd/pki
-                        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \
-                          -subj /CN=other -days 9 -keyout peer-key.pem -out peer.pem
-                        """);
-        roll.host("etcd3")
-                .exec("cd /etc/etcd/pki && openssl genpkey -algorithm ED25519 > peer-key.pem");
-        LocalCommand.Result restart =
-                roll.rappel(
-                        "plan",
-                        Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml"),
-                        "-e",
-                        "etcd_restart_all=true");
+        roll.host("etcd1").exec("""
+            mkdir -p /etc/systemd/system/etcd.service.d
+            printf '[Service]\\nEnvironment=ETCD_NAME=etcd1\\n' \
+              > /etc/systemd/system/etcd.service.d/zz-test.conf
+            systemctl daemon-reload
+            """);
+        roll.host("etcd2").exec("""
+            cd /etc/etcd/pki
+            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \
+              -subj /CN=other -days 9 -keyout peer-key.pem -out peer.pem
+            """);
+        roll.host("etcd3").exec("cd /etc/etcd/pki && openssl genpkey -algorithm ED25519 > peer-key.pem");
+        LocalCommand.Result restart = roll.rappel(
+                "plan", Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml"), "-e", "etcd_restart_all=true");
         for (LocalCommand.Result plan : List.of(restart, roll.plan())) {
             assertThat(plan.out())
                     .contains("--name is set twice")
@@ -158,29 +147,26 @@ final class Downgrade37IT {
         JsonNode metadata = new ObjectMapper().readTree(Files.readString(Path.of(file + ".json")));
         System.out.println(metadata.toPrettyString());
         assertThat(metadata.toString()).contains("etcdutl snapshot restore");
-        assertThat(Files.getPosixFilePermissions(file).toString())
-                .isEqualTo("[OWNER_READ, OWNER_WRITE]");
+        assertThat(Files.getPosixFilePermissions(file).toString()).isEqualTo("[OWNER_READ, OWNER_WRITE]");
 
         LabHost host = roll.host("etcd1");
         host.put(file, "/tmp/restore/snapshot.db", "0600", "root:root");
         // The 3.7.1 binaries are kept next to the 3.6.14 ones.
-        LocalCommand.Result keys =
-                host.exec(
-                        """
-                        set -eu
-                        cd /tmp/restore
-                        bin=/usr/local/bin
-                        $bin/etcdutl.3.7.1 snapshot restore snapshot.db --data-dir data >&2
-                        $bin/etcd.3.7.1 --data-dir data --listen-client-urls http://127.0.0.1:12379 \\
-                          --advertise-client-urls http://127.0.0.1:12379 \\
-                          --listen-peer-urls http://127.0.0.1:12380 >&2 &
-                        trap "kill $!; rm -rf /tmp/restore" EXIT
-                        for i in $(seq 100); do
-                          $bin/etcdctl --endpoints=http://127.0.0.1:12379 endpoint health >/dev/null 2>&1 && break
-                          sleep 0.1
-                        done
-                        $bin/etcdctl --endpoints=http://127.0.0.1:12379 get seed/ --prefix --count-only -w fields
-                        """);
+        LocalCommand.Result keys = host.exec("""
+            set -eu
+            cd /tmp/restore
+            bin=/usr/local/bin
+            $bin/etcdutl.3.7.1 snapshot restore snapshot.db --data-dir data >&2
+            $bin/etcd.3.7.1 --data-dir data --listen-client-urls http://127.0.0.1:12379 \\
+              --advertise-client-urls http://127.0.0.1:12379 \\
+              --listen-peer-urls http://127.0.0.1:12380 >&2 &
+            trap "kill $!; rm -rf /tmp/restore" EXIT
+            for i in $(seq 100); do
+              $bin/etcdctl --endpoints=http://127.0.0.1:12379 endpoint health >/dev/null 2>&1 && break
+              sleep 0.1
+            done
+            $bin/etcdctl --endpoints=http://127.0.0.1:12379 get seed/ --prefix --count-only -w fields
+            """);
         assertThat(keys.out()).as(keys.err()).contains("\"Count\" : " + KEYS + "\n");
     }
 

@@ -51,8 +51,7 @@ final class DowngradeFaults37IT {
 
     @Test
     @Tag("smoke")
-    void a_binary_that_fails_on_the_second_member_is_rolled_back_and_cancel_restores_3_7()
-            throws Exception {
+    void a_binary_that_fails_on_the_second_member_is_rolled_back_and_cancel_restores_3_7() throws Exception {
         TestRoll roll = three();
         roll.lead("etcd3");
         cannotServe(roll.host("etcd2"), "3.6");
@@ -63,13 +62,11 @@ final class DowngradeFaults37IT {
         assertThat(run.out() + run.err())
                 .contains("etcd2", "open /etc/etcd/pki/server-key.pem: no such file or directory");
         assertThat(roll.rolled(1)).containsExactly("etcd1");
-        assertThat(roll.versions())
-                .isEqualTo(Map.of("etcd1", "3.6.14", "etcd2", "3.7.1", "etcd3", "3.7.1"));
+        assertThat(roll.versions()).isEqualTo(Map.of("etcd1", "3.6.14", "etcd2", "3.7.1", "etcd3", "3.7.1"));
         assertThat(roll.cluster().status().isHealthy()).isTrue();
         assertThat(roll.cluster().etcdctl("put", "still", "here").ok()).isTrue();
 
-        LocalCommand.Result cancel =
-                roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
+        LocalCommand.Result cancel = roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
 
         assertThat(cancel.status()).as(cancel.out() + cancel.err()).isZero();
         roll.assertAllOn(OLD.toString());
@@ -88,13 +85,12 @@ final class DowngradeFaults37IT {
         first.exec("truncate -s 3M /usr/local/bin/etcd; systemctl restart etcd");
         assertThat(roll.cluster().status().isHealthy()).isFalse();
 
-        LocalCommand.Result cancel =
-                roll.rappel(
-                        "run",
-                        Command.PLAYBOOKS.resolve(TestRoll.CANCEL),
-                        "-y",
-                        "-e",
-                        "etcd_old_archive=" + site.release(OLD).archive());
+        LocalCommand.Result cancel = roll.rappel(
+                "run",
+                Command.PLAYBOOKS.resolve(TestRoll.CANCEL),
+                "-y",
+                "-e",
+                "etcd_old_archive=" + site.release(OLD).archive());
 
         assertThat(cancel.status()).as(cancel.out() + cancel.err()).isZero();
         roll.assertAllOn(OLD.toString());
@@ -148,16 +144,14 @@ final class DowngradeFaults37IT {
     }
 
     private static void assertNothingStopped(
-            TestRoll roll, LocalCommand.Result run, String dead, Map<String, String> before)
-            throws Exception {
+            TestRoll roll, LocalCommand.Result run, String dead, Map<String, String> before) throws Exception {
         assertThat(run.status()).as(run.out() + run.err()).isNotZero();
         assertThat(run.out()).contains("unhealthy: " + dead);
         assertThat(roll.processes()).isEqualTo(before);
         for (String host : roll.hosts()) {
-            String installed = roll.host(host).exec("/usr/local/bin/etcd --version").out();
-            assertThat(installed)
-                    .as(host)
-                    .contains(roll.rolled(1).contains(host) ? "3.6.14" : "3.7.1");
+            String installed =
+                    roll.host(host).exec("/usr/local/bin/etcd --version").out();
+            assertThat(installed).as(host).contains(roll.rolled(1).contains(host) ? "3.6.14" : "3.7.1");
         }
     }
 
@@ -166,14 +160,10 @@ final class DowngradeFaults37IT {
      * feature gate that exists only in 3.7.
      */
     @Test
-    void a_partial_manual_downgrade_is_completed_and_a_feature_gate_is_translated()
-            throws Exception {
-        TestRoll roll =
-                underLoad(
-                        site.cluster(
-                                ClusterSpec.of(3, OLD)
-                                        .tls(TlsMode.mutual(KeyFormat.SEC1))
-                                        .flag("feature-gates", "FastLeaseKeepAlive=true")));
+    void a_partial_manual_downgrade_is_completed_and_a_feature_gate_is_translated() throws Exception {
+        TestRoll roll = underLoad(site.cluster(ClusterSpec.of(3, OLD)
+                .tls(TlsMode.mutual(KeyFormat.SEC1))
+                .flag("feature-gates", "FastLeaseKeepAlive=true")));
         roll.lead("etcd3");
         assertThat(roll.cluster().etcdctl("downgrade", "enable", "3.6.0").ok()).isTrue();
         roll.storageIs("3.6.0");
@@ -182,13 +172,11 @@ final class DowngradeFaults37IT {
         first.put(release.etcd(), "/usr/local/bin/etcd", "0755", "root:root");
         first.put(release.etcdctl(), "/usr/local/bin/etcdctl", "0755", "root:root");
         first.put(release.etcdutl().orElseThrow(), "/usr/local/bin/etcdutl", "0755", "root:root");
-        LocalCommand.Result restarted =
-                first.exec(
-                        """
-                        sed -i 's/ *--feature-gates=FastLeaseKeepAlive=true//' /etc/systemd/system/etcd.service
-                        systemctl daemon-reload
-                        systemctl restart etcd
-                        """);
+        LocalCommand.Result restarted = first.exec("""
+            sed -i 's/ *--feature-gates=FastLeaseKeepAlive=true//' /etc/systemd/system/etcd.service
+            systemctl daemon-reload
+            systemctl restart etcd
+            """);
         assertThat(restarted.ok()).as(restarted.err()).isTrue();
         Map<String, String> before = roll.processes();
 
@@ -203,7 +191,9 @@ final class DowngradeFaults37IT {
         assertThat(after).containsEntry("etcd1", before.get("etcd1"));
         assertThat(after.get("etcd2")).isNotEqualTo(before.get("etcd2"));
         for (String host : roll.hosts()) {
-            assertThat(roll.host(host).exec("tr '\\0' ' ' </proc/$(pidof etcd)/cmdline").out())
+            assertThat(roll.host(host)
+                            .exec("tr '\\0' ' ' </proc/$(pidof etcd)/cmdline")
+                            .out())
                     .startsWith("/usr/local/bin/etcd")
                     .doesNotContain("FastLeaseKeepAlive");
         }
@@ -211,15 +201,13 @@ final class DowngradeFaults37IT {
 
     /** The shipped playbook, modified to wait on each host until {@code /run/go} exists. */
     private static Path waiting(TestRoll roll) throws Exception {
-        return roll.changed(
-                "    - name: Replace the binary\n",
-                """
-                    - name: Wait for the test's signal
-                      wait_for:
-                        path: /run/go
+        return roll.changed("    - name: Replace the binary\n", """
+                - name: Wait for the test's signal
+                  wait_for:
+                    path: /run/go
 
-                    - name: Replace the binary
-                """);
+                - name: Replace the binary
+            """);
     }
 
     private TestRoll three() throws Exception {
@@ -237,15 +225,10 @@ final class DowngradeFaults37IT {
      * other.
      */
     private static void cannotServe(LabHost host, String minor) throws Exception {
-        host.putText(
-                """
-                [Service]
-                ExecStartPre=+/bin/sh -c 'cd /etc/etcd/pki && if /usr/local/bin/etcd --version | grep -q "etcd Version: %s"; then mv server-key.pem gone.pem; else ! test -e gone.pem || mv gone.pem server-key.pem; fi'
-                """
-                        .formatted(minor),
-                "/etc/systemd/system/etcd.service.d/zz-test.conf",
-                "0644",
-                "root:root");
+        host.putText("""
+            [Service]
+            ExecStartPre=+/bin/sh -c 'cd /etc/etcd/pki && if /usr/local/bin/etcd --version | grep -q "etcd Version: %s"; then mv server-key.pem gone.pem; else ! test -e gone.pem || mv gone.pem server-key.pem; fi'
+            """.formatted(minor), "/etc/systemd/system/etcd.service.d/zz-test.conf", "0644", "root:root");
         LocalCommand.Result reloaded = host.exec("systemctl daemon-reload");
         assertThat(reloaded.ok()).as(reloaded.err()).isTrue();
     }

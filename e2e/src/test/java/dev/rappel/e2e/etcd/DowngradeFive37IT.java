@@ -25,8 +25,7 @@ final class DowngradeFive37IT {
     void five_members_are_downgraded_with_the_leader_last() throws Exception {
         TestSite site = TestSite.up("it-five37", 5, HostOptions.standard());
         try {
-            TestRoll roll =
-                    site.cluster(ClusterSpec.of(5, OLD).tls(TlsMode.mutual(KeyFormat.SEC1)));
+            TestRoll roll = site.cluster(ClusterSpec.of(5, OLD).tls(TlsMode.mutual(KeyFormat.SEC1)));
             roll.lead("etcd1");
             LocalCommand.Result run;
             LoadReport report;

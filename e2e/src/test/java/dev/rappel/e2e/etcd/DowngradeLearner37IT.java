@@ -27,29 +27,22 @@ final class DowngradeLearner37IT {
         TestSite site = TestSite.up("it-learner37", 4, HostOptions.standard());
         try {
             // The learner is the play's first host, through which the cluster is queried.
-            TestRoll roll =
-                    site.cluster(
-                                    ClusterSpec.of(3, OLD)
-                                            .tls(TlsMode.mutual(KeyFormat.PKCS8))
-                                            .withLearner())
-                            .withInventoryOf("etcd4", "etcd1", "etcd2", "etcd3");
+            TestRoll roll = site.cluster(ClusterSpec.of(3, OLD)
+                            .tls(TlsMode.mutual(KeyFormat.PKCS8))
+                            .withLearner())
+                    .withInventoryOf("etcd4", "etcd1", "etcd2", "etcd3");
             roll.lead("etcd2");
-            URI[] voters =
-                    roll.cluster().members().stream()
-                            .filter(m -> !m.learner())
-                            .map(LabMember::clientUrl)
-                            .map(URI::create)
-                            .toArray(URI[]::new);
+            URI[] voters = roll.cluster().members().stream()
+                    .filter(m -> !m.learner())
+                    .map(LabMember::clientUrl)
+                    .map(URI::create)
+                    .toArray(URI[]::new);
             LocalCommand.Result run;
             LoadReport report;
-            try (LoadClient clients = LoadClient.start(roll.load("roll/", voters).perSecond(200))) {
-                run =
-                        roll.rappel(
-                                "run",
-                                Command.PLAYBOOKS.resolve(TestRoll.DOWN),
-                                "-y",
-                                "-e",
-                                "etcd_allow_learners=true");
+            try (LoadClient clients =
+                    LoadClient.start(roll.load("roll/", voters).perSecond(200))) {
+                run = roll.rappel(
+                        "run", Command.PLAYBOOKS.resolve(TestRoll.DOWN), "-y", "-e", "etcd_allow_learners=true");
                 report = clients.stop();
             }
             System.out.println(report.text());

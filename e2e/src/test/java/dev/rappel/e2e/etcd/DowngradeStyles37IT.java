@@ -48,11 +48,10 @@ final class DowngradeStyles37IT {
     void a_member_behind_a_jump_host_is_downgraded(ConfigStyle style) throws Exception {
         int index = List.of(ConfigStyle.values()).indexOf(style);
         KeyFormat keys = index % 2 == 0 ? KeyFormat.PKCS1 : KeyFormat.SEC1;
-        ClusterSpec spec =
-                ClusterSpec.of(1, OLD)
-                        .style(style)
-                        .tls(TlsMode.mutual(keys))
-                        .flag("feature-gates", "FastLeaseKeepAlive=true");
+        ClusterSpec spec = ClusterSpec.of(1, OLD)
+                .style(style)
+                .tls(TlsMode.mutual(keys))
+                .flag("feature-gates", "FastLeaseKeepAlive=true");
         TestRoll roll = site.cluster(index % 2 == 0 ? spec.withSeparateWal() : spec);
         assertThat(roll.cluster().etcdctl("put", "rope", "anchored").ok()).isTrue();
         assertThat(roll.host("etcd1").behindJump()).isTrue();

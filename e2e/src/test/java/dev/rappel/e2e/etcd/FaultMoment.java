@@ -19,11 +19,7 @@ public record FaultMoment(String name, Predicate<JsonNode> kind, int number, int
         int member = 1 + random.nextInt(3);
         return List.of(
                         new FaultMoment("event", _ -> true, 1 + random.nextInt(110), millis),
-                        new FaultMoment(
-                                "act",
-                                event -> is(event, "act_started"),
-                                1 + random.nextInt(12),
-                                millis),
+                        new FaultMoment("act", event -> is(event, "act_started"), 1 + random.nextInt(12), millis),
                         new FaultMoment("restart", FaultMoment::restarts, member, millis),
                         new FaultMoment("guard passed", FaultMoment::allowed, member, millis))
                 .get(random.nextInt(4));

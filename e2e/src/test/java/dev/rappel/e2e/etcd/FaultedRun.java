@@ -36,14 +36,12 @@ public final class FaultedRun {
      * @param state where it keeps its journals
      * @param errors where its standard error goes
      */
-    public static FaultedRun start(Path folder, Path state, Path errors, List<String> arguments)
-            throws IOException {
+    public static FaultedRun start(Path folder, Path state, Path errors, List<String> arguments) throws IOException {
         List<String> all = new ArrayList<>(arguments);
         all.add("--json");
-        ProcessBuilder builder =
-                new ProcessBuilder(Launcher.commandLine(all.toArray(String[]::new)))
-                        .directory(folder.toFile())
-                        .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
+        ProcessBuilder builder = new ProcessBuilder(Launcher.commandLine(all.toArray(String[]::new)))
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
         builder.environment().put("RAPPEL_STATE", state.toString());
         return new FaultedRun(builder.start());
     }
@@ -75,10 +73,10 @@ public final class FaultedRun {
     }
 
     /** Waits for the nth event of a kind; empty if the run ends first. */
-    public synchronized Optional<JsonNode> await(Predicate<JsonNode> kind, int number)
-            throws InterruptedException {
+    public synchronized Optional<JsonNode> await(Predicate<JsonNode> kind, int number) throws InterruptedException {
         while (true) {
-            Optional<JsonNode> found = events.stream().filter(kind).skip(number - 1L).findFirst();
+            Optional<JsonNode> found =
+                    events.stream().filter(kind).skip(number - 1L).findFirst();
             if (found.isPresent() || !reader.isAlive()) {
                 return found;
             }

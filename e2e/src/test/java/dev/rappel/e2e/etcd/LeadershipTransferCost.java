@@ -26,12 +26,11 @@ final class LeadershipTransferCost {
             try (LoadClient client = LoadClient.start(load.prefix("hand-over-" + i + "/"))) {
                 Thread.sleep(BEFORE);
                 String from = roll.leader();
-                List<String> others =
-                        roll.cluster().status().members().stream()
-                                .map(LabMemberStatus::member)
-                                .map(m -> m.name())
-                                .filter(name -> !name.equals(from))
-                                .toList();
+                List<String> others = roll.cluster().status().members().stream()
+                        .map(LabMemberStatus::member)
+                        .map(m -> m.name())
+                        .filter(name -> !name.equals(from))
+                        .toList();
                 roll.lead(others.get(i % others.size()));
                 Thread.sleep(AFTER);
                 LoadReport report = client.stop();

@@ -40,27 +40,20 @@ final class MemberReturnIT {
 
     @Test
     void a_member_that_refuses_its_peers_is_rolled_back_before_the_next_host() throws Exception {
-        TestRoll roll =
-                site.cluster(
-                        ClusterSpec.of(3, TestSite.NEW)
-                                .style(ConfigStyle.ENV)
-                                .tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         roll.lead("etcd3");
         Map<String, String> before = roll.processes();
-        Path playbook =
-                roll.written(
-                        "crl.yml",
-                        """
-                        - hosts: etcd
-                          become: true
-                          serial: 1
-                          tasks:
-                            - lineinfile: {path: /etc/etcd.env, line: ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem}
-                            - systemd: {name: etcd, state: restarted}
-                        """);
+        Path playbook = roll.written("crl.yml", """
+            - hosts: etcd
+              become: true
+              serial: 1
+              tasks:
+                - lineinfile: {path: /etc/etcd.env, line: ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem}
+                - systemd: {name: etcd, state: restarted}
+            """);
 
-        assertThat(run(roll, 8, playbook, "-e", "etcd_quorum_timeout=2s"))
-                .contains("etcd2 → etcd1", "etcd3 → etcd1");
+        assertThat(run(roll, 8, playbook, "-e", "etcd_quorum_timeout=2s")).contains("etcd2 → etcd1", "etcd3 → etcd1");
 
         assertThat(roll.processes())
                 .containsEntry("etcd2", before.get("etcd2"))
@@ -70,22 +63,16 @@ final class MemberReturnIT {
 
     @Test
     void a_restart_that_was_never_verified_stops_the_next_roll() throws Exception {
-        TestRoll roll =
-                site.cluster(
-                        ClusterSpec.of(3, TestSite.NEW)
-                                .style(ConfigStyle.ENV)
-                                .tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         roll.lead("etcd3");
-        on(
-                roll,
-                "echo ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem >> /etc/etcd.env && systemctl restart etcd");
+        on(roll, "echo ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem >> /etc/etcd.env && systemctl restart etcd");
         Map<String, String> before = roll.processes();
         Path restart = play(roll, "systemd: {name: etcd, state: restarted}");
         Path health = play(roll, "etcd.health: {timeout: 1s}");
 
-        assertThat(
-                        run(roll, 4, restart, "-l", "etcd2,etcd3", "-e", "etcd_quorum_timeout=2s")
-                                .replaceAll("\\s+", " "))
+        assertThat(run(roll, 4, restart, "-l", "etcd2,etcd3", "-e", "etcd_quorum_timeout=2s")
+                        .replaceAll("\\s+", " "))
                 .contains("etcd2 → etcd1", "-l etcd1");
         assertThat(roll.processes()).isEqualTo(before);
         LocalCommand.Result checked = roll.rappel("run", health, "-y");
@@ -98,42 +85,22 @@ final class MemberReturnIT {
     }
 
     @Test
-    void options_are_validated_in_the_plan_and_a_peer_url_changes_after_member_update()
-            throws Exception {
+    void options_are_validated_in_the_plan_and_a_peer_url_changes_after_member_update() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
-        assertThat(
-                        run(
-                                roll,
-                                4,
-                                TUNE,
-                                "-e",
-                                "{tune: options, etcd_options: {quota-backend-bytes: 8GB}}"))
+        assertThat(run(roll, 4, TUNE, "-e", "{tune: options, etcd_options: {quota-backend-bytes: 8GB}}"))
                 .contains("8GB");
-        assertThat(
-                        run(
-                                roll,
-                                4,
-                                TUNE,
-                                "-e",
-                                "{tune: options, etcd_options: {heartbeat-interval: 900}}"))
+        assertThat(run(roll, 4, TUNE, "-e", "{tune: options, etcd_options: {heartbeat-interval: 900}}"))
                 .contains("five times");
 
         String url = "http://" + roll.cluster().members().getFirst().address() + ":2390";
-        Path moved =
-                roll.written(
-                        "moved.yml",
-                        "etcd: {hosts: {etcd1: {etcd_options: {listen-peer-urls: '"
-                                + url
-                                + "'}}}}\n");
+        Path moved = roll.written(
+                "moved.yml", "etcd: {hosts: {etcd1: {etcd_options: {listen-peer-urls: '" + url + "'}}}}\n");
         String[] arguments = {"-i", moved.toString(), "-e", "tune=options"};
-        Matcher update =
-                Pattern.compile("member\\s+update\\s+(\\w+)")
-                        .matcher(run(roll, 4, TUNE, arguments));
+        Matcher update = Pattern.compile("member\\s+update\\s+(\\w+)").matcher(run(roll, 4, TUNE, arguments));
         assertThat(update.find()).isTrue();
-        assertThat(
-                        roll.cluster()
-                                .etcdctl("member", "update", update.group(1), "--peer-urls=" + url)
-                                .ok())
+        assertThat(roll.cluster()
+                        .etcdctl("member", "update", update.group(1), "--peer-urls=" + url)
+                        .ok())
                 .isTrue();
         run(roll, 0, TUNE, arguments);
         assertThat(on(roll, "ss -Hltn")).contains(":2390");
@@ -147,32 +114,29 @@ final class MemberReturnIT {
         try {
             on(
                     roll,
-                    "systemctl stop etcd && mkdir /srv/fast && mv /var/lib/etcd/member /srv/fast && mount --bind /srv/fast /var/lib/etcd && systemctl start etcd");
-            for (Path playbook :
-                    List.of(
-                            reboot,
-                            play(roll, "etcd.reboot: {}"),
-                            play(roll, "command: {cmd: systemctl reboot, disrupts: host}"))) {
+                    "systemctl stop etcd && mkdir /srv/fast && mv /var/lib/etcd/member /srv/fast && mount --bind"
+                            + " /srv/fast /var/lib/etcd && systemctl start etcd");
+            for (Path playbook : List.of(
+                    reboot,
+                    play(roll, "etcd.reboot: {}"),
+                    play(roll, "command: {cmd: systemctl reboot, disrupts: host}"))) {
                 assertThat(run(roll, 4, playbook)).contains("/etc/fstab", "etcd_assume_mounted");
-                assertThat(roll.rappel("plan", playbook, "-e", "etcd_assume_mounted=true").status())
+                assertThat(roll.rappel("plan", playbook, "-e", "etcd_assume_mounted=true")
+                                .status())
                         .isZero();
             }
 
-            on(
-                    roll,
-                    """
-                    echo '/srv/fast /var/lib/etcd none bind 0 0' >> /etc/fstab
-                    mkdir -p /etc/systemd/system/etcd.service.d
-                    printf '[Service]\\nRestartSec=1s\\nStartLimitInterval=0\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
-                    mkdir /run/logs && echo ETCD_LOG_OUTPUTS=stderr,/run/logs/etcd.log >> /etc/etcd.env
-                    """);
+            on(roll, """
+                echo '/srv/fast /var/lib/etcd none bind 0 0' >> /etc/fstab
+                mkdir -p /etc/systemd/system/etcd.service.d
+                printf '[Service]\\nRestartSec=1s\\nStartLimitInterval=0\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
+                mkdir /run/logs && echo ETCD_LOG_OUTPUTS=stderr,/run/logs/etcd.log >> /etc/etcd.env
+                """);
             LocalCommand.Result result = roll.rappel("run", reboot, "-y");
             assertThat(result.ok()).isFalse();
             assertThat(result.out() + result.err()).contains("keeps crashing");
         } finally {
-            on(
-                    roll,
-                    "systemctl stop etcd; umount /var/lib/etcd; sed -i '/srv.fast/d' /etc/fstab; rm -rf /srv/fast");
+            on(roll, "systemctl stop etcd; umount /var/lib/etcd; sed -i '/srv.fast/d' /etc/fstab; rm -rf /srv/fast");
         }
     }
 
@@ -188,14 +152,11 @@ final class MemberReturnIT {
         return result.out();
     }
 
-    private static String run(TestRoll roll, int exitCode, Path playbook, String... arguments)
-            throws Exception {
-        LocalCommand.Result result =
-                roll.rappel(
-                        "run",
-                        playbook,
-                        Stream.concat(Stream.of("-y"), Stream.of(arguments))
-                                .toArray(String[]::new));
+    private static String run(TestRoll roll, int exitCode, Path playbook, String... arguments) throws Exception {
+        LocalCommand.Result result = roll.rappel(
+                "run",
+                playbook,
+                Stream.concat(Stream.of("-y"), Stream.of(arguments)).toArray(String[]::new));
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(exitCode);
         return result.out() + result.err();
     }

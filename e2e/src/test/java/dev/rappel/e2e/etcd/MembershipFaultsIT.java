@@ -43,8 +43,7 @@ final class MembershipFaultsIT {
     @Test
     void an_unreachable_host_is_neither_removed_nor_skipped() throws Exception {
         TestRoll roll =
-                site.cluster(ClusterSpec.of(3, TestSite.NEW))
-                        .withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
+                site.cluster(ClusterSpec.of(3, TestSite.NEW)).withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
         HostFaults.inject(site.host("etcd2"), NO_SSH);
         HostFaults.inject(site.host("etcd4"), NO_SSH);
         try {
@@ -70,13 +69,11 @@ final class MembershipFaultsIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).withLearner());
         Path cleanUp = Command.PLAYBOOKS.resolve("etcd-clean-up.yml");
         run(roll, 0, "-e", "etcd_remove=etcd4");
-        exec(
-                "etcd1",
-                """
-                mkdir -p /run/systemd/system/etcd.service.d
-                printf '[Service]\\nTimeoutStartSec=190s\\n' > /run/systemd/system/etcd.service.d/99-rappel-start.conf
-                systemctl daemon-reload
-                """);
+        exec("etcd1", """
+            mkdir -p /run/systemd/system/etcd.service.d
+            printf '[Service]\\nTimeoutStartSec=190s\\n' > /run/systemd/system/etcd.service.d/99-rappel-start.conf
+            systemctl daemon-reload
+            """);
 
         exec("etcd2", "systemctl stop etcd");
         assertThat(roll.rappel("run", cleanUp, "-y").status()).isEqualTo(REFUSED);
@@ -86,23 +83,19 @@ final class MembershipFaultsIT {
         LocalCommand.Result cleaned = roll.rappel("run", cleanUp, "-y");
         assertThat(cleaned.status()).as(cleaned.out() + cleaned.err()).isZero();
         assertThat(exec("etcd4", "ls /var/lib/etcd")).isEmpty();
-        assertThat(exec("etcd1", "systemctl show -p DropInPaths etcd"))
-                .doesNotContain("rappel-start");
+        assertThat(exec("etcd1", "systemctl show -p DropInPaths etcd")).doesNotContain("rappel-start");
     }
 
     @Test
     void a_join_is_validated_abandoned_and_retried() throws Exception {
-        TestRoll roll =
-                site.cluster(ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV))
-                        .withInventoryOf("etcd1", "etcd2");
-        exec(
-                "etcd1",
-                """
-                printf '\\377\\000\\376key' > /etc/token.key
-                sed -i '/^ETCD_INITIAL_CLUSTER=/d' /etc/etcd.env
-                printf '%s\\n' ETCD_AUTH_TOKEN=jwt,priv-key=/etc/token.key,sign-method=HS256 ETCD_DISCOVERY_TOKEN=t \\
-                  ETCD_DISCOVERY_ENDPOINTS=http://127.0.0.1:1 ETCD_MAX_WALS=many >> /etc/etcd.env
-                """);
+        TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV))
+                .withInventoryOf("etcd1", "etcd2");
+        exec("etcd1", """
+            printf '\\377\\000\\376key' > /etc/token.key
+            sed -i '/^ETCD_INITIAL_CLUSTER=/d' /etc/etcd.env
+            printf '%s\\n' ETCD_AUTH_TOKEN=jwt,priv-key=/etc/token.key,sign-method=HS256 ETCD_DISCOVERY_TOKEN=t \\
+              ETCD_DISCOVERY_ENDPOINTS=http://127.0.0.1:1 ETCD_MAX_WALS=many >> /etc/etcd.env
+            """);
         assertThat(run(roll, REFUSED)).contains("the new member would not start");
         exec("etcd1", "sed -i /many/d /etc/etcd.env");
         assertThat(run(roll, REFUSED, "-e", "etcd_address=" + site.host("etcd3").address()))
@@ -112,13 +105,11 @@ final class MembershipFaultsIT {
         run(roll, 0, "-e", "etcd_remove=etcd2");
         assertThat(members("etcd1")).hasSize(1);
 
-        exec(
-                "etcd2",
-                """
-                rm -rf /etc/systemd/system/etcd.service.d /var/lib/etcd/*
-                echo ETCD_DATA_DIR=/var/lib/etcd > /etc/etcd.env
-                systemctl daemon-reload && systemctl start etcd && /usr/local/bin/etcdctl put used yes
-                """);
+        exec("etcd2", """
+            rm -rf /etc/systemd/system/etcd.service.d /var/lib/etcd/*
+            echo ETCD_DATA_DIR=/var/lib/etcd > /etc/etcd.env
+            systemctl daemon-reload && systemctl start etcd && /usr/local/bin/etcdctl put used yes
+            """);
         assertThat(run(roll, REFUSED)).contains("systemctl stop", "etcd_remove=etcd2");
         exec("etcd2", "systemctl stop etcd");
         run(roll, 0, "-e", "etcd_remove=etcd2");
@@ -127,13 +118,11 @@ final class MembershipFaultsIT {
         roll.killAt(LEARNER_ADDED, PLAYBOOK, "-e", "etcd_remove=gone");
         run(roll, 0, "-e", "etcd_remove=gone");
         assertThat(members("etcd2")).hasSize(2).allMatch(member -> member.endsWith("false"));
-        assertThat(exec("etcd2", "sha256sum /etc/token.key"))
-                .isEqualTo(exec("etcd1", "sha256sum /etc/token.key"));
+        assertThat(exec("etcd2", "sha256sum /etc/token.key")).isEqualTo(exec("etcd1", "sha256sum /etc/token.key"));
     }
 
     @Test
-    void a_host_lost_during_a_downgrade_is_replaced_and_the_downgrade_rolled_back()
-            throws Exception {
+    void a_host_lost_during_a_downgrade_is_replaced_and_the_downgrade_rolled_back() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
         roll.lead("etcd3");
         roll.killAt(
@@ -153,22 +142,20 @@ final class MembershipFaultsIT {
                 .contains("two voters", PLAYBOOK.getFileName().toString());
 
         TestRoll replaced = roll.withInventoryOf("etcd1", "etcd3", "etcd4");
-        assertThat(run(replaced, 0))
-                .contains("enabled → off", "members run 3.6 and 3.7", "root:root");
+        assertThat(run(replaced, 0)).contains("enabled → off", "members run 3.6 and 3.7", "root:root");
         LocalCommand.Result back = replaced.rappel("run", cancel, "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
-        assertThat(exec("etcd1", "/usr/local/bin/etcdctl endpoint status --cluster").lines())
+        assertThat(exec("etcd1", "/usr/local/bin/etcdctl endpoint status --cluster")
+                        .lines())
                 .hasSize(3)
                 .allMatch(line -> line.contains("3.7.1"));
     }
 
     private static String run(TestRoll roll, int status, String... arguments) throws Exception {
-        LocalCommand.Result result =
-                roll.rappel(
-                        "run",
-                        PLAYBOOK,
-                        Stream.concat(Stream.of("-y"), Stream.of(arguments))
-                                .toArray(String[]::new));
+        LocalCommand.Result result = roll.rappel(
+                "run",
+                PLAYBOOK,
+                Stream.concat(Stream.of("-y"), Stream.of(arguments)).toArray(String[]::new));
         String output = result.out() + result.err();
         assertThat(result.status()).as(output).isEqualTo(status);
         return output.replaceAll("\\s+", " ");

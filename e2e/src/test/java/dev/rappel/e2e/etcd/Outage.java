@@ -13,11 +13,10 @@ import java.util.Optional;
  * @param to when etcd said that it was ready again
  */
 public record Outage(String host, double from, double to) {
-    private static final String LINES =
-            """
-            journalctl -u etcd --since "@$1" -o short-unix --no-pager |
-              grep -E 'Stopping etcd|ready to serve client requests'
-            """;
+    private static final String LINES = """
+        journalctl -u etcd --since "@$1" -o short-unix --no-pager |
+          grep -E 'Stopping etcd|ready to serve client requests'
+        """;
 
     /** Returns all outages since the cluster was created, in chronological order. */
     public static List<Outage> of(TestRoll roll) throws Failure, InterruptedException {

@@ -22,14 +22,13 @@ public final class Playbook34 {
     /** The newest 3.4 that is always available. */
     public static final EtcdVersion TOO_OLD = new EtcdVersion(3, 4, 23);
 
-    private static final String TASK =
-            """
-                - name: Translate the configuration to 3.4
-                  etcd.config:
-                    from: "3.5"
-                    to: "{{etcd_step_version}}"
+    private static final String TASK = """
+            - name: Translate the configuration to 3.4
+              etcd.config:
+                from: "3.5"
+                to: "{{etcd_step_version}}"
 
-            """;
+        """;
 
     private Playbook34() {}
 
@@ -39,13 +38,8 @@ public final class Playbook34 {
 
     /** Returns the arguments that select this release, followed by {@code more}. */
     static String[] to(Release release, String... more) {
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "-e",
-                                "etcd_archive=" + release.archive(),
-                                "-e",
-                                "etcd_target=" + release.version()));
+        List<String> arguments = new ArrayList<>(
+                List.of("-e", "etcd_archive=" + release.archive(), "-e", "etcd_target=" + release.version()));
         arguments.addAll(Arrays.asList(more));
         return arguments.toArray(String[]::new);
     }
@@ -60,27 +54,20 @@ public final class Playbook34 {
      * and only restarting.
      */
     static String turnByTurn() throws IOException {
-        String text =
-                replaced(
-                        withoutConfiguration(),
-                        """
-                            - name: Replace the binary
-                              etcd.binary:
-                                version: "{{etcd_step_version}}"
-                                archive: "{{etcd_archive}}"
-                                image_archive: "{{etcd_image_archive}}"
-                        """,
-                        """
-                            - name: Replace the binary
-                              etcd.binary:
-                                version: "{{etcd_step_version}}"
-                                archive: "{{etcd_archive}}"
-                                image_archive: "{{etcd_image_archive}}"
-                              when: turn == "replace"
-                        """);
-        return replaced(
-                text,
-                "      etcd.start:\n",
-                "      etcd.start:\n        always: \"{{restart_anyway}}\"\n");
+        String text = replaced(withoutConfiguration(), """
+                - name: Replace the binary
+                  etcd.binary:
+                    version: "{{etcd_step_version}}"
+                    archive: "{{etcd_archive}}"
+                    image_archive: "{{etcd_image_archive}}"
+            """, """
+                - name: Replace the binary
+                  etcd.binary:
+                    version: "{{etcd_step_version}}"
+                    archive: "{{etcd_archive}}"
+                    image_archive: "{{etcd_image_archive}}"
+                  when: turn == "replace"
+            """);
+        return replaced(text, "      etcd.start:\n", "      etcd.start:\n        always: \"{{restart_anyway}}\"\n");
     }
 }

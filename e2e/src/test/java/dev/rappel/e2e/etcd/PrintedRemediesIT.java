@@ -30,18 +30,16 @@ final class PrintedRemediesIT {
      * Overwrites one key a few times; prints the size of the database, or "full". Small values keep
      * the members' files, whose growth depends on the timing of their commits, close in size.
      */
-    private static final String FILL =
-            """
-            export PATH=/usr/local/bin:$PATH ETCDCTL_ENDPOINTS=$1
-            head -c 100000 /dev/zero | tr '\\0' x > /tmp/value
-            for i in 1 2 3 4; do
-              etcdctl put filler < /tmp/value >/dev/null || { echo full; exit; }
-            done
-            etcdctl endpoint status -w fields | sed -n 's/^"DBSize" : //p'
-            """;
+    private static final String FILL = """
+        export PATH=/usr/local/bin:$PATH ETCDCTL_ENDPOINTS=$1
+        head -c 100000 /dev/zero | tr '\\0' x > /tmp/value
+        for i in 1 2 3 4; do
+          etcdctl put filler < /tmp/value >/dev/null || { echo full; exit; }
+        done
+        etcdctl endpoint status -w fields | sed -n 's/^"DBSize" : //p'
+        """;
 
-    private static final Pattern PROMOTE =
-            Pattern.compile("etcdctl\\s+member\\s+promote\\s+([0-9a-f]+)");
+    private static final Pattern PROMOTE = Pattern.compile("etcdctl\\s+member\\s+promote\\s+([0-9a-f]+)");
 
     private static TestSite site;
 
@@ -56,12 +54,10 @@ final class PrintedRemediesIT {
     }
 
     private static ClusterSpec withQuota(int members) throws Exception {
-        return ClusterSpec.of(members, TestSite.NEW)
-                .flag("quota-backend-bytes", Integer.toString(QUOTA));
+        return ClusterSpec.of(members, TestSite.NEW).flag("quota-backend-bytes", Integer.toString(QUOTA));
     }
 
-    private static String succeeds(TestRoll roll, Path playbook, String... arguments)
-            throws Exception {
+    private static String succeeds(TestRoll roll, Path playbook, String... arguments) throws Exception {
         LocalCommand.Result run = roll.rappel("run", playbook, arguments);
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         return run.out();
@@ -80,8 +76,7 @@ final class PrintedRemediesIT {
         TestRoll roll = site.cluster(withQuota(3));
         fill(roll, QUOTA * 72 / 100);
         assertThat(succeeds(roll, DEFRAG, "-y")).contains("etcd_compact=true");
-        assertThat(succeeds(roll, DEFRAG, "-y", "-e", "etcd_compact=true"))
-                .contains("were old revisions");
+        assertThat(succeeds(roll, DEFRAG, "-y", "-e", "etcd_compact=true")).contains("were old revisions");
         assertThat(succeeds(roll, DEFRAG, "-y")).doesNotContain("% of its quota");
     }
 
@@ -94,8 +89,7 @@ final class PrintedRemediesIT {
         assertThat(failed.status()).as(output).isNotZero();
         Matcher promote = PROMOTE.matcher(output);
         assertThat(promote.find()).as(output).isTrue();
-        LocalCommand.Result promoted =
-                roll.cluster().etcdctl("member", "promote", promote.group(1));
+        LocalCommand.Result promoted = roll.cluster().etcdctl("member", "promote", promote.group(1));
         assertThat(promoted.ok()).as(promoted.err()).isTrue();
 
         var _ = succeeds(roll, DEFRAG, "-y");
@@ -113,15 +107,8 @@ final class PrintedRemediesIT {
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
         }
         String archives = "etcd_archives=" + releases;
-        roll.killAt(
-                "\"act_ended\".*Restart the member",
-                CHANGE_VERSION,
-                "-e",
-                archives,
-                "-e",
-                "etcd_target=3.6");
-        assertThat(roll.versions().values())
-                .contains(TestSite.OLD.toString(), TestSite.NEW.toString());
+        roll.killAt("\"act_ended\".*Restart the member", CHANGE_VERSION, "-e", archives, "-e", "etcd_target=3.6");
+        assertThat(roll.versions().values()).contains(TestSite.OLD.toString(), TestSite.NEW.toString());
 
         assertThat(succeeds(roll, CHANGE_VERSION, "-y", "-e", archives, "-e", "etcd_target=3.7"))
                 .contains("Cancel the downgrade");

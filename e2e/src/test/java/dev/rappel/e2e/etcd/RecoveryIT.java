@@ -30,19 +30,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public final class RecoveryIT {
     private static final int RATE = 100;
 
-    public static final String TAKE =
-            """
-            - hosts: etcd
-              become: true
-              tasks:
-                - name: Take a snapshot
-                  etcd.snapshot:
-                    folder: backups
-                  run_once: true
-            """;
+    public static final String TAKE = """
+        - hosts: etcd
+          become: true
+          tasks:
+            - name: Take a snapshot
+              etcd.snapshot:
+                folder: backups
+              run_once: true
+        """;
 
-    public static final String DESTROY =
-            "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd";
+    public static final String DESTROY = "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd";
 
     private static TestSite site;
 
@@ -67,22 +65,27 @@ public final class RecoveryIT {
         assertThat(early.status()).isEqualTo(4);
         assertThat(early.out()).contains("the cluster serves");
         for (String step : List.of("user add root:r", "user grant-role root root", "auth enable")) {
-            assertThat(roll.cluster().etcdctl(step.split(" ", -1)).ok()).as(step).isTrue();
+            assertThat(roll.cluster().etcdctl(step.split(" ", -1)).ok())
+                    .as(step)
+                    .isTrue();
         }
         LocalCommand.Result withoutCredentials = roll.rappel("plan", playbook, "-e", snapshot);
         assertThat(withoutCredentials.status()).isEqualTo(4);
         assertThat(withoutCredentials.out()).contains("the cluster serves");
-        assertThat(roll.cluster().etcdctl("--user", "root:r", "auth", "disable").ok()).isTrue();
+        assertThat(roll.cluster().etcdctl("--user", "root:r", "auth", "disable").ok())
+                .isTrue();
 
         for (String gone : List.of("etcd2", "etcd3")) {
             roll.host(gone).exec(DESTROY);
         }
         LocalCommand.Result done = roll.rappel("run", playbook, "-y", "-e", snapshot);
         assertThat(done.status()).as(done.out() + done.err()).isZero();
-        assertThat(done.out())
-                .contains("the cluster is unavailable", "every write since", "is kept in");
+        assertThat(done.out()).contains("the cluster is unavailable", "every write since", "is kept in");
 
-        assertThat(roll.cluster().etcdctl("get", "k", "--print-value-only").out().strip())
+        assertThat(roll.cluster()
+                        .etcdctl("get", "k", "--print-value-only")
+                        .out()
+                        .strip())
                 .isEqualTo("kept");
         // A watcher that resumes after revision 7 must be forced to start over.
         assertThat(roll.cluster().etcdctl("watch", "k", "--rev", "8").err())
@@ -93,18 +96,15 @@ public final class RecoveryIT {
         // A resumed restore keeps what the restored cluster has acknowledged; plans for the cluster
         // before it are stale.
         assertThat(roll.rappel("plan", take, "--out", "before.json").status()).isZero();
-        roll.killAt(
-                "play_started.*After",
-                playbook,
-                "-e",
-                snapshot,
-                "-e",
-                "etcd_restore_while_serving=true");
+        roll.killAt("play_started.*After", playbook, "-e", snapshot, "-e", "etcd_restore_while_serving=true");
         String _ = roll.leader();
         put(roll, "after");
         LocalCommand.Result resumed = roll.resume(latestRun(roll));
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
-        assertThat(roll.cluster().etcdctl("get", "k", "--print-value-only").out().strip())
+        assertThat(roll.cluster()
+                        .etcdctl("get", "k", "--print-value-only")
+                        .out()
+                        .strip())
                 .isEqualTo("after");
         LocalCommand.Result stale = roll.runSaved("before.json");
         assertThat(stale.status()).isEqualTo(5);
@@ -122,25 +122,20 @@ public final class RecoveryIT {
 
     @Test
     void a_new_ca_replaces_the_old_one() throws Exception {
-        TestRoll roll =
-                site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         Path files = roll.directory().resolve("certificates");
         CertificateAuthority old = roll.cluster().pki().orElseThrow();
         CertificateAuthority ca =
-                CertificateAuthority.create(
-                        roll.directory().resolve("new"), KeyFormat.PKCS8, Clock.systemUTC());
+                CertificateAuthority.create(roll.directory().resolve("new"), KeyFormat.PKCS8, Clock.systemUTC());
         issue(ca, roll.cluster().members(), files);
-        Path both =
-                roll.written("both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));
+        Path both = roll.written("both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));
         Path playbook = Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml");
         String folder = "etcd_certificates=" + files;
 
         LoadReport report;
-        try (LoadClient clients =
-                LoadClient.start(
-                        roll.load("renewed/")
-                                .tls(ClientPemFiles.mutual(both, old.client(), old.clientKey()))
-                                .perSecond(RATE))) {
+        try (LoadClient clients = LoadClient.start(roll.load("renewed/")
+                .tls(ClientPemFiles.mutual(both, old.client(), old.clientKey()))
+                .perSecond(RATE))) {
             LocalCommand.Result trust = roll.rappel("run", playbook, "-y", "-e", folder);
             assertThat(trust.status()).as(trust.out() + trust.err()).isZero();
             assertThat(trust.out()).contains("to trust the new CA", "then run this playbook");
@@ -163,16 +158,12 @@ public final class RecoveryIT {
     }
 
     /** Issues each member's certificates under the file names that the lab uses. */
-    public static void issue(CertificateAuthority ca, List<LabMember> members, Path folder)
-            throws Exception {
+    public static void issue(CertificateAuthority ca, List<LabMember> members, Path folder) throws Exception {
         for (LabMember member : members) {
             Path own = Files.createDirectories(folder.resolve(member.name()));
             for (String kind : List.of("server", "peer")) {
                 CertificateAuthority.Identity identity =
-                        ca.issue(
-                                member.name(),
-                                List.of(member.address(), "127.0.0.1", "localhost"),
-                                ca.newKey());
+                        ca.issue(member.name(), List.of(member.address(), "127.0.0.1", "localhost"), ca.newKey());
                 Files.writeString(own.resolve(kind + ".pem"), identity.certificate());
                 Files.writeString(own.resolve(kind + "-key.pem"), identity.key());
             }
@@ -180,14 +171,12 @@ public final class RecoveryIT {
         Files.copy(ca.ca(), folder.resolve("ca.pem"));
     }
 
-    private static void assertUnchanged(TestRoll roll, Path playbook, String... arguments)
-            throws Exception {
-        LocalCommand.Result again =
-                roll.rappel(
-                        "plan",
-                        playbook,
-                        Stream.concat(Stream.of("--detailed-exitcode"), Stream.of(arguments))
-                                .toArray(String[]::new));
+    private static void assertUnchanged(TestRoll roll, Path playbook, String... arguments) throws Exception {
+        LocalCommand.Result again = roll.rappel(
+                "plan",
+                playbook,
+                Stream.concat(Stream.of("--detailed-exitcode"), Stream.of(arguments))
+                        .toArray(String[]::new));
         assertThat(again.status()).as(again.out() + again.err()).isZero();
     }
 

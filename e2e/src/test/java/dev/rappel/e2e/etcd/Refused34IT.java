@@ -41,8 +41,7 @@ final class Refused34IT {
         roll = site.cluster(ClusterSpec.of(3, Playbook34.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
     }
 
-    private static LocalCommand.Result run(Path playbook, String target, String... more)
-            throws Exception {
+    private static LocalCommand.Result run(Path playbook, String target, String... more) throws Exception {
         List<String> arguments = new ArrayList<>(List.of("-y", "-e", "etcd_target=" + target));
         arguments.addAll(Arrays.asList(more));
         return roll.rappel("run", playbook, Playbook34.to(old, arguments.toArray(String[]::new)));
@@ -50,17 +49,12 @@ final class Refused34IT {
 
     /** Three reasons of three kinds: the target, the cluster, one member's configuration. */
     @Test
-    void an_old_patch_authentication_and_an_untranslatable_flag_are_reported_together()
-            throws Exception {
+    void an_old_patch_authentication_and_an_untranslatable_flag_are_reported_together() throws Exception {
         LabHost second = roll.host("etcd2");
-        second.putText(
-                """
-                [Service]
-                Environment=ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem
-                """,
-                "/etc/systemd/system/etcd.service.d/zz-test.conf",
-                "0644",
-                "root:root");
+        second.putText("""
+            [Service]
+            Environment=ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem
+            """, "/etc/systemd/system/etcd.service.d/zz-test.conf", "0644", "root:root");
         second.exec("systemctl daemon-reload");
         etcdctl("user", "add", "root", "--new-user-password=pw");
         etcdctl("user", "grant-role", "root", "root");
@@ -72,14 +66,11 @@ final class Refused34IT {
             assertThat(run.out() + run.err())
                     .contains("the target: 3.4.31 is too old a patch of 3.4")
                     .contains("use 3.4.32 or newer")
-                    .contains(
-                            "authentication is on, and etcd 3.4 and 3.5 store passwords"
-                                    + " differently")
+                    .contains("authentication is on, and etcd 3.4 and 3.5 store passwords" + " differently")
                     .contains("etcdctl auth disable and delete the users")
-                    .contains(
-                            "etcd2: ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem"
-                                    + " (/etc/systemd/system/etcd.service.d/zz-test.conf): etcd"
-                                    + " 3.4 cannot use separate certificates")
+                    .contains("etcd2: ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem"
+                            + " (/etc/systemd/system/etcd.service.d/zz-test.conf): etcd"
+                            + " 3.4 cannot use separate certificates")
                     .contains("change or remove it manually on all members");
             assertThat(roll.untouched()).isEqualTo(before);
         } finally {
@@ -97,8 +88,7 @@ final class Refused34IT {
 
     /** 3.5 members do not report an enabled downgrade, and exit once one member runs 3.4. */
     @Test
-    void a_downgrade_enabled_on_3_5_is_detected_and_the_suggested_command_cancels_it()
-            throws Exception {
+    void a_downgrade_enabled_on_3_5_is_detected_and_the_suggested_command_cancels_it() throws Exception {
         LabHost first = roll.host("etcd1");
         String tool = "/usr/local/bin/etcdctl";
         first.put(Playbook34.release(TestSite.NEW).etcdctl(), tool, "0755", "root:root");
@@ -126,16 +116,12 @@ final class Refused34IT {
     }
 
     private static LocalCommand.Result plan() throws Exception {
-        return roll.rappel(
-                "plan",
-                Playbook34.SHIPPED,
-                Playbook34.to(old, "--no-save", "-e", "etcd_any_patch=true"));
+        return roll.rappel("plan", Playbook34.SHIPPED, Playbook34.to(old, "--no-save", "-e", "etcd_any_patch=true"));
     }
 
     /** The new binary validates the new options before the old one is stopped. */
     @Test
-    void a_binary_that_rejects_its_options_is_detected_before_anything_is_stopped()
-            throws Exception {
+    void a_binary_that_rejects_its_options_is_detected_before_anything_is_stopped() throws Exception {
         Map<String, String> before = roll.processes();
         LocalCommand.Result run = run(Playbook34.SHIPPED, "3.4.23", "-e", "etcd_any_patch=true");
         assertThat(run.status()).isEqualTo(FAILED);
@@ -151,20 +137,16 @@ final class Refused34IT {
      * only restarted, so the second is the first to get the new binary.
      */
     @Test
-    void a_3_4_that_cannot_start_on_3_5_data_is_rolled_back_before_the_member_is_stopped()
-            throws Exception {
+    void a_3_4_that_cannot_start_on_3_5_data_is_rolled_back_before_the_member_is_stopped() throws Exception {
         roll.lead("etcd3");
         Map<String, String> before = roll.processes();
         Path playbook = roll.written("turns.yml", Playbook34.turnByTurn());
-        Path turns =
-                roll.written(
-                        "turns-inventory.yml",
-                        """
-                        etcd:
-                          hosts:
-                            etcd1: {turn: restart, restart_anyway: true}
-                          vars: {turn: replace, restart_anyway: false}
-                        """);
+        Path turns = roll.written("turns-inventory.yml", """
+            etcd:
+              hosts:
+                etcd1: {turn: restart, restart_anyway: true}
+              vars: {turn: replace, restart_anyway: false}
+            """);
         LocalCommand.Result run;
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("refused/").perSecond(100))) {

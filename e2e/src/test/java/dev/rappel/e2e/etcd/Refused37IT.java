@@ -38,14 +38,13 @@ final class Refused37IT {
     private static final long LEFT = 2L << 20;
 
     /** Installs a package that claims the etcd binary without replacing it. */
-    private static final String PACKAGED =
-            """
-            mkdir -p /tmp/p/DEBIAN
-            printf '%s\\n' 'Package: etcd-server' 'Version: 3.7.1-1' 'Architecture: all' \
-              'Maintainer: Nobody <nobody@example.org>' 'Description: etcd' > /tmp/p/DEBIAN/control
-            dpkg-deb --build /tmp/p /tmp/p.deb && dpkg -i /tmp/p.deb
-            echo /usr/local/bin/etcd >> /var/lib/dpkg/info/etcd-server.list
-            """;
+    private static final String PACKAGED = """
+        mkdir -p /tmp/p/DEBIAN
+        printf '%s\\n' 'Package: etcd-server' 'Version: 3.7.1-1' 'Architecture: all' \
+          'Maintainer: Nobody <nobody@example.org>' 'Description: etcd' > /tmp/p/DEBIAN/control
+        dpkg-deb --build /tmp/p /tmp/p.deb && dpkg -i /tmp/p.deb
+        echo /usr/local/bin/etcd >> /var/lib/dpkg/info/etcd-server.list
+        """;
 
     private static TestSite site;
     private static TestRoll three;
@@ -72,9 +71,7 @@ final class Refused37IT {
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
                 .contains("change to 3.6 first");
         for (String host : three.hosts()) {
-            assertThat(output)
-                    .contains(
-                            host + ": its architecture is x86_64, but the release is for aarch64");
+            assertThat(output).contains(host + ": its architecture is x86_64, but the release is for aarch64");
         }
         assertThat(output).contains("use the release for amd64");
     }
@@ -98,9 +95,7 @@ final class Refused37IT {
     void a_member_whose_host_is_not_in_the_inventory() throws Exception {
         String output = refused(three.withInventoryOf("etcd1", "etcd2"));
         assertThat(output)
-                .containsPattern(
-                        "member etcd3 \\([0-9a-f]+, https://.*:2380\\): not on any host of this"
-                                + " play")
+                .containsPattern("member etcd3 \\([0-9a-f]+, https://.*:2380\\): not on any host of this" + " play")
                 .contains("add its host to the play: to its inventory group");
     }
 
@@ -110,8 +105,7 @@ final class Refused37IT {
         grow(three, "etcd2");
         try {
             assertThat(refused(three))
-                    .containsPattern(
-                            "etcd2: only [12] MiB free at /var/lib/etcd, where the database takes")
+                    .containsPattern("etcd2: only [12] MiB free at /var/lib/etcd, where the database takes")
                     .contains("free 2.5 times the size of the database");
         } finally {
             HostFaults.undo(three.host("etcd2"), new HostFault.FillDisk(DATA, LEFT));
@@ -122,26 +116,21 @@ final class Refused37IT {
     @Order(1)
     void binaries_that_are_packaged_wrapped_in_a_script_or_read_only() throws Exception {
         three.host("etcd1").exec(PACKAGED);
-        three.host("etcd2")
-                .exec(
-                        """
-                        mount --bind /usr/local/bin /usr/local/bin
-                        mount -o remount,ro,bind /usr/local/bin
-                        """);
-        three.host("etcd3")
-                .exec(
-                        """
-                        mv /usr/local/bin/etcd /srv/member
-                        printf '#!/bin/sh\nexec /srv/member "$@"\n' > /usr/local/bin/etcd
-                        chmod 755 /usr/local/bin/etcd
-                        systemctl restart etcd
-                        """);
+        three.host("etcd2").exec("""
+            mount --bind /usr/local/bin /usr/local/bin
+            mount -o remount,ro,bind /usr/local/bin
+            """);
+        three.host("etcd3").exec("""
+            mv /usr/local/bin/etcd /srv/member
+            printf '#!/bin/sh\nexec /srv/member "$@"\n' > /usr/local/bin/etcd
+            chmod 755 /usr/local/bin/etcd
+            systemctl restart etcd
+            """);
         try {
             String output = refused(three);
             assertThat(output)
-                    .contains(
-                            "etcd1: /usr/local/bin/etcd belongs to the package etcd-server, whose"
-                                    + " next upgrade would overwrite it")
+                    .contains("etcd1: /usr/local/bin/etcd belongs to the package etcd-server, whose"
+                            + " next upgrade would overwrite it")
                     .contains("apt-mark hold etcd-server")
                     .contains("etcd2: cannot write to /usr/local/bin")
                     .contains("etcd3: etcd.service does not start an etcd binary")
@@ -159,12 +148,10 @@ final class Refused37IT {
     @Test
     @Order(2)
     void seven_blockers_are_reported_together_each_with_its_remedy() throws Exception {
-        TestRoll four =
-                site.cluster(
-                        ClusterSpec.of(3, OLD)
-                                .tls(TlsMode.mutual(KeyFormat.PKCS8))
-                                .withLearner()
-                                .flag("quota-backend-bytes", String.valueOf(2L << 20)));
+        TestRoll four = site.cluster(ClusterSpec.of(3, OLD)
+                .tls(TlsMode.mutual(KeyFormat.PKCS8))
+                .withLearner()
+                .flag("quota-backend-bytes", String.valueOf(2L << 20)));
         useUpSpace(four);
         HostFaults.inject(four.host("etcd2"), new HostFault.FillDisk(DATA, LEFT));
         four.host("etcd3").exec("systemctl stop etcd");
@@ -198,10 +185,7 @@ final class Refused37IT {
         List<String> all = new ArrayList<>(List.of("-y"));
         all.addAll(Arrays.asList(arguments));
         LocalCommand.Result run =
-                roll.rappel(
-                        "run",
-                        Command.PLAYBOOKS.resolve(TestRoll.DOWN),
-                        all.toArray(String[]::new));
+                roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.DOWN), all.toArray(String[]::new));
         assertThat(run.status()).as(run.out() + run.err()).isEqualTo(REFUSED);
         assertThat(roll.untouched()).isEqualTo(before);
         return run.out() + run.err();

@@ -31,21 +31,20 @@ final class ReplaceMemberIT {
     void the_first_host_is_lost_and_replaced_and_the_cluster_grows_and_shrinks() throws Exception {
         TestSite site = TestSite.up("it-members", 5, HostOptions.standard());
         try {
-            TestRoll roll =
-                    site.cluster(
-                            ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+            TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
             Path certificates = roll.directory().resolve("certs");
             for (String host : List.of("etcd1", "etcd4", "etcd5")) {
                 roll.cluster()
                         .pki()
                         .orElseThrow()
-                        .issueMember(certificates.resolve(host), host, site.host(host).address());
+                        .issueMember(
+                                certificates.resolve(host),
+                                host,
+                                site.host(host).address());
             }
             LoadReport report;
-            try (LoadClient clients =
-                    LoadClient.start(
-                            roll.load("members/", url(site, "etcd2"), url(site, "etcd3"))
-                                    .perSecond(100))) {
+            try (LoadClient clients = LoadClient.start(roll.load("members/", url(site, "etcd2"), url(site, "etcd3"))
+                    .perSecond(100))) {
                 LabHost lost = site.host("etcd1");
                 HostFaults.inject(lost, new HostFault.Kill());
                 run(roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4"), certificates, "etcd1");
@@ -58,8 +57,7 @@ final class ReplaceMemberIT {
 
                 lead(roll, "etcd4");
                 assertThat(run(all, certificates, "etcd4,etcd5")).contains("leadership etcd4 →");
-                LocalCommand.Result again =
-                        rappel("plan", all, certificates, "etcd4,etcd5", "--detailed-exitcode");
+                LocalCommand.Result again = rappel("plan", all, certificates, "etcd4,etcd5", "--detailed-exitcode");
                 assertThat(again.status()).as(again.out() + again.err()).isZero();
                 report = clients.stop();
             }
@@ -80,15 +78,13 @@ final class ReplaceMemberIT {
             TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW));
             assertThat(roll.cluster().etcdctl("put", "k", "kept").ok()).isTrue();
             TestRoll alone = roll.withInventoryOf("etcd1");
-            LocalCommand.Result last =
-                    rappel("plan", alone, roll.directory(), "etcd1", "--detailed-exitcode");
+            LocalCommand.Result last = rappel("plan", alone, roll.directory(), "etcd1", "--detailed-exitcode");
             assertThat(last.status()).as(last.out() + last.err()).isEqualTo(4);
             assertThat(last.out()).contains("the only voter");
 
             run(roll.withInventoryOf("etcd1", "etcd2"), roll.directory(), "etcd1");
             LocalCommand.Result read =
-                    site.host("etcd2")
-                            .exec("/usr/local/bin/etcdctl get k; systemctl is-active etcd");
+                    site.host("etcd2").exec("/usr/local/bin/etcdctl get k; systemctl is-active etcd");
             assertThat(read.out()).contains("kept", "active");
             assertThat(site.host("etcd1").exec("systemctl is-active etcd").out())
                     .doesNotStartWith("active");
@@ -102,11 +98,8 @@ final class ReplaceMemberIT {
     void all_hosts_are_replaced_one_by_one() throws Exception {
         TestSite site = TestSite.up("it-hardware", 4, HostOptions.standard());
         try {
-            TestRoll roll =
-                    site.cluster(
-                            ClusterSpec.of(3, TestSite.NEW)
-                                    .style(ConfigStyle.ENV)
-                                    .withSeparateWal());
+            TestRoll roll = site.cluster(
+                    ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV).withSeparateWal());
             TestRoll all = roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
             URI[] urls = new URI[4];
             for (int i = 0; i < urls.length; i++) {
@@ -143,12 +136,11 @@ final class ReplaceMemberIT {
     }
 
     private static void lead(TestRoll roll, String member) throws Exception {
-        String id =
-                members(roll).stream()
-                        .filter(line -> line.contains(", " + member + ","))
-                        .map(line -> line.substring(0, line.indexOf(',')))
-                        .findFirst()
-                        .orElseThrow();
+        String id = members(roll).stream()
+                .filter(line -> line.contains(", " + member + ","))
+                .map(line -> line.substring(0, line.indexOf(',')))
+                .findFirst()
+                .orElseThrow();
         LocalCommand.Result moved = roll.cluster().etcdctl("move-leader", id);
         assertThat(moved.ok()).as(moved.err()).isTrue();
     }
@@ -160,15 +152,8 @@ final class ReplaceMemberIT {
     }
 
     private static LocalCommand.Result rappel(
-            String verb, TestRoll roll, Path certificates, String remove, String option)
-            throws Exception {
+            String verb, TestRoll roll, Path certificates, String remove, String option) throws Exception {
         return roll.rappel(
-                verb,
-                PLAYBOOK,
-                option,
-                "-e",
-                "etcd_certificates=" + certificates,
-                "-e",
-                "etcd_remove=" + remove);
+                verb, PLAYBOOK, option, "-e", "etcd_certificates=" + certificates, "-e", "etcd_remove=" + remove);
     }
 }

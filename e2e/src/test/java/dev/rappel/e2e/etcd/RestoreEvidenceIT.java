@@ -21,22 +21,20 @@ import org.junit.jupiter.api.Test;
 @Tag("maintenance")
 @Tag("slow")
 final class RestoreEvidenceIT {
-    private static final String TAKE_SNAPSHOT =
-            """
-            - hosts: etcd
-              become: true
-              tasks:
-                - etcd.snapshot: {folder: backups}
-                  run_once: true
-            """;
+    private static final String TAKE_SNAPSHOT = """
+        - hosts: etcd
+          become: true
+          tasks:
+            - etcd.snapshot: {folder: backups}
+              run_once: true
+        """;
 
     /** Only connections from the host itself, as Rappel's are: other clients are still served. */
-    private static final String REJECT_LOCAL_CLIENTS =
-            """
-            nft add table inet local_clients &&
-            nft add chain inet local_clients input '{ type filter hook input priority -10; }' &&
-            nft add rule inet local_clients input iif lo tcp dport 2379 reject with tcp reset
-            """;
+    private static final String REJECT_LOCAL_CLIENTS = """
+        nft add table inet local_clients &&
+        nft add chain inet local_clients input '{ type filter hook input priority -10; }' &&
+        nft add rule inet local_clients input iif lo tcp dport 2379 reject with tcp reset
+        """;
 
     private static TestSite site;
 
@@ -53,11 +51,9 @@ final class RestoreEvidenceIT {
     @Test
     void members_that_cannot_be_queried_block_it_until_they_are_down() throws Exception {
         TestRoll roll =
-                site.cluster(
-                        ClusterSpec.of(3, TestSite.NEW)
-                                .withLearner()
-                                .tls(TlsMode.mutual(KeyFormat.PKCS8)));
-        assertThat(roll.rappel("run", roll.written("take.yml", TAKE_SNAPSHOT), "-y").status())
+                site.cluster(ClusterSpec.of(3, TestSite.NEW).withLearner().tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        assertThat(roll.rappel("run", roll.written("take.yml", TAKE_SNAPSHOT), "-y")
+                        .status())
                 .isZero();
 
         for (String host : roll.hosts()) {
@@ -75,8 +71,8 @@ final class RestoreEvidenceIT {
         // One voter restarts without a quorum, one is stopped, one fails to start.
         roll.host("etcd2").exec("systemctl kill -s KILL etcd; systemctl stop etcd");
         roll.host("etcd3")
-                .exec(
-                        "systemctl kill -s KILL etcd; systemctl stop etcd; head -c 65536 /dev/urandom >/var/lib/etcd/member/snap/db; systemctl start --no-block etcd");
+                .exec("systemctl kill -s KILL etcd; systemctl stop etcd; head -c 65536 /dev/urandom"
+                        + " >/var/lib/etcd/member/snap/db; systemctl start --no-block etcd");
         roll.host("etcd1").exec("systemctl kill -s KILL etcd; systemctl restart --no-block etcd");
         LocalCommand.Result lost = plan(roll);
         assertThat(lost.status()).as(lost.out() + lost.err()).isZero();

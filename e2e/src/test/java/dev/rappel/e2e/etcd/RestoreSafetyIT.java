@@ -32,8 +32,7 @@ final class RestoreSafetyIT {
 
     @Test
     void members_that_serve_are_never_left_out() throws Exception {
-        TestRoll roll =
-                site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         Path snapshot = takeSnapshot(roll);
         roll.host("etcd1").exec("systemctl stop etcd");
         assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd1", "-e", WHILE_SERVING))
@@ -41,51 +40,44 @@ final class RestoreSafetyIT {
 
         // Only the inventory names the others now.
         roll.host("etcd1")
-                .exec(
-                        "rm -rf /var/lib/etcd/member; sed -i -E 's/,etcd[23]=[^, ]*//g' /etc/systemd/system/etcd.service; systemctl daemon-reload");
+                .exec("rm -rf /var/lib/etcd/member; sed -i -E 's/,etcd[23]=[^, ]*//g'"
+                        + " /etc/systemd/system/etcd.service; systemctl daemon-reload");
         assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd1")).contains("two clusters");
 
         roll.host("etcd2").exec("systemctl kill -s KILL etcd; systemctl stop etcd");
         assertThat(restore(roll, 0, "run", snapshot, "-y", "-l", "etcd1"))
                 .contains("etcd is not running", "running without a quorum", "Unix time");
-        assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING))
-                .contains("several clusters");
-        assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd2,etcd3"))
-                .contains("two clusters");
+        assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING)).contains("several clusters");
+        assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd2,etcd3")).contains("two clusters");
     }
 
     @Test
-    void foreign_snapshots_and_database_files_are_restored_with_rising_revisions()
-            throws Exception {
+    void foreign_snapshots_and_database_files_are_restored_with_rising_revisions() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).withSeparateWal());
         assertThat(roll.cluster().etcdctl("put", "k", "first").ok()).isTrue();
         Path snapshot = takeSnapshot(roll);
         Path metadata = Path.of(snapshot + ".json");
         Files.writeString(
-                metadata,
-                Files.readString(metadata)
-                        .replaceFirst("\"cluster\" : \"\\w+\"", "\"cluster\" : \"f00\""));
+                metadata, Files.readString(metadata).replaceFirst("\"cluster\" : \"\\w+\"", "\"cluster\" : \"f00\""));
         String accept = "etcd_restore_from_cluster=f00";
         assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING)).contains(accept);
         restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING, "-e", accept);
-        assertThat(restore(roll, 0, "plan", snapshot, "-e", WHILE_SERVING))
-                .contains("one that it was restored from");
+        assertThat(restore(roll, 0, "plan", snapshot, "-e", WHILE_SERVING)).contains("one that it was restored from");
 
         assertThat(roll.cluster().etcdctl("put", "k", "second").ok()).isTrue();
         long seen = revision(roll);
         roll.host("etcd1").exec("systemctl stop etcd");
-        Path copy =
-                Files.write(
-                        roll.directory().resolve("copy.db.gz"),
-                        Base64.getMimeDecoder()
-                                .decode(
-                                        roll.host("etcd1")
-                                                .exec(
-                                                        "gzip -c /var/lib/etcd/member/snap/db | base64")
-                                                .out()));
-        assertThat(restore(roll, 0, "run", copy, "-y", "-e", WHILE_SERVING))
-                .contains("copy of member/snap/db");
-        assertThat(roll.cluster().etcdctl("get", "k", "--print-value-only").out().strip())
+        Path copy = Files.write(
+                roll.directory().resolve("copy.db.gz"),
+                Base64.getMimeDecoder()
+                        .decode(roll.host("etcd1")
+                                .exec("gzip -c /var/lib/etcd/member/snap/db | base64")
+                                .out()));
+        assertThat(restore(roll, 0, "run", copy, "-y", "-e", WHILE_SERVING)).contains("copy of member/snap/db");
+        assertThat(roll.cluster()
+                        .etcdctl("get", "k", "--print-value-only")
+                        .out()
+                        .strip())
                 .isEqualTo("second");
         assertThat(revision(roll)).isGreaterThan(seen);
 
@@ -95,31 +87,27 @@ final class RestoreSafetyIT {
     }
 
     private static Path takeSnapshot(TestRoll roll) throws Exception {
-        assertThat(roll.rappel("run", roll.written("take.yml", RecoveryIT.TAKE), "-y").status())
+        assertThat(roll.rappel("run", roll.written("take.yml", RecoveryIT.TAKE), "-y")
+                        .status())
                 .isZero();
         return RecoveryIT.snapshot(roll.directory());
     }
 
     private static long revision(TestRoll roll) throws Exception {
-        return Long.parseLong(
-                roll.cluster()
-                        .etcdctl("get", "k", "-w", "json")
-                        .out()
-                        .replaceFirst("(?s).*?\"revision\":(\\d+).*", "$1"));
+        return Long.parseLong(roll.cluster()
+                .etcdctl("get", "k", "-w", "json")
+                .out()
+                .replaceFirst("(?s).*?\"revision\":(\\d+).*", "$1"));
     }
 
     /** Returns the output with its white space collapsed. */
-    private static String restore(
-            TestRoll roll, int status, String verb, Path snapshot, String... options)
+    private static String restore(TestRoll roll, int status, String verb, Path snapshot, String... options)
             throws Exception {
-        LocalCommand.Result result =
-                roll.rappel(
-                        verb,
-                        Command.PLAYBOOKS.resolve("etcd-restore.yml"),
-                        Stream.concat(
-                                        Stream.of("-e", "etcd_snapshot=" + snapshot),
-                                        Stream.of(options))
-                                .toArray(String[]::new));
+        LocalCommand.Result result = roll.rappel(
+                verb,
+                Command.PLAYBOOKS.resolve("etcd-restore.yml"),
+                Stream.concat(Stream.of("-e", "etcd_snapshot=" + snapshot), Stream.of(options))
+                        .toArray(String[]::new));
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
         return result.out().replaceAll("\\s+", " ");
     }

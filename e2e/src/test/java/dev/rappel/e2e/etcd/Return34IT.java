@@ -33,13 +33,11 @@ final class Return34IT {
     private static final String ANY = "etcd_any_patch=true";
 
     @Test
-    void a_mixed_cluster_is_not_rolled_back_to_a_3_4_that_leaves_stale_3_5_metadata(TestSite site)
-            throws Exception {
+    void a_mixed_cluster_is_not_rolled_back_to_a_3_4_that_leaves_stale_3_5_metadata(TestSite site) throws Exception {
         Release old = Playbook34.release(Playbook34.TOO_OLD);
         Release next = Playbook34.release(Playbook34.OLD);
 
-        TestRoll roll =
-                site.cluster(ClusterSpec.of(3, old.version()).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, old.version()).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         for (String name : List.of("etcd1", "etcd2")) {
             LabHost host = roll.host(name);
             host.put(next.etcd(), "/usr/local/bin/etcd", "0755", "root:root");
@@ -49,8 +47,7 @@ final class Return34IT {
         Path playbook = roll.written("back.yml", Playbook34.withoutConfiguration());
         LoadReport report;
         try (LoadClient client = LoadClient.start(roll.load("back/").perSecond(RATE))) {
-            LocalCommand.Result refused =
-                    roll.rappel("run", playbook, Playbook34.to(old, "-y", "-e", ANY));
+            LocalCommand.Result refused = roll.rappel("run", playbook, Playbook34.to(old, "-y", "-e", ANY));
             report = client.stop();
             assertThat(refused.status()).as(refused.out() + refused.err()).isEqualTo(8);
             assertThat(refused.out() + refused.err())

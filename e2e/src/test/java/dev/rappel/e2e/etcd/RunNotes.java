@@ -23,18 +23,16 @@ record RunNotes(Path runs) {
             return List.of();
         }
         try (Stream<Path> all = Files.list(runs)) {
-            Optional<Path> file =
-                    all.max(Path::compareTo)
-                            .map(run -> run.resolve("journal.jsonl"))
-                            .filter(Files::exists);
+            Optional<Path> file = all.max(Path::compareTo)
+                    .map(run -> run.resolve("journal.jsonl"))
+                    .filter(Files::exists);
             return file.isPresent() ? JournalReader.read(file.get()) : List.of();
         }
     }
 
     /** Whether the second play, the roll, has begun with its first batch. */
     boolean isRolling() throws Exception {
-        return journal().stream()
-                .anyMatch(e -> e instanceof Event.BatchStarted batch && batch.play() == 1);
+        return journal().stream().anyMatch(e -> e instanceof Event.BatchStarted batch && batch.play() == 1);
     }
 
     /** The hosts of the successful batches of the given play, in order. */

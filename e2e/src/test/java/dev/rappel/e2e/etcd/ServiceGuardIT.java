@@ -35,8 +35,7 @@ final class ServiceGuardIT {
     }
 
     private TestRoll cluster() throws Exception {
-        TestRoll roll =
-                site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         roll.lead("etcd1");
         return roll;
     }
@@ -51,14 +50,11 @@ final class ServiceGuardIT {
                         + "\n");
     }
 
-    private static String run(TestRoll roll, int exitCode, Path playbook, String... arguments)
-            throws Exception {
-        LocalCommand.Result result =
-                roll.rappel(
-                        "run",
-                        playbook,
-                        Stream.concat(Stream.of("-y"), Stream.of(arguments))
-                                .toArray(String[]::new));
+    private static String run(TestRoll roll, int exitCode, Path playbook, String... arguments) throws Exception {
+        LocalCommand.Result result = roll.rappel(
+                "run",
+                playbook,
+                Stream.concat(Stream.of("-y"), Stream.of(arguments)).toArray(String[]::new));
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(exitCode);
         return result.out() + result.err();
     }
@@ -84,18 +80,20 @@ final class ServiceGuardIT {
     @Tag("smoke")
     void a_drop_in_restarts_the_members_one_at_a_time_with_the_leader_last() throws Exception {
         TestRoll roll = cluster();
-        Path playbook =
-                play(
-                        roll,
-                        "name: Limits",
-                        "file: {path: /etc/systemd/system/etcd.service.d, state: directory}",
-                        "copy: {dest: /etc/systemd/system/etcd.service.d/zz-test.conf, content: \"[Service]\\nLimitNOFILE=70000\\n\"}",
-                        START);
+        Path playbook = play(
+                roll,
+                "name: Limits",
+                "file: {path: /etc/systemd/system/etcd.service.d, state: directory}",
+                "copy: {dest: /etc/systemd/system/etcd.service.d/zz-test.conf, content: \"[Service]\\n"
+                        + "LimitNOFILE=70000\\n"
+                        + "\"}",
+                START);
 
         assertThat(rolls(roll, playbook, "etcd2", "etcd3", "etcd1"))
                 .contains("one member at a time: etcd2, etcd3, etcd1", "leadership");
 
-        assertThat(roll.rappel("plan", playbook, "--detailed-exitcode").status()).isZero();
+        assertThat(roll.rappel("plan", playbook, "--detailed-exitcode").status())
+                .isZero();
     }
 
     @Test
@@ -108,8 +106,7 @@ final class ServiceGuardIT {
 
         // The others are outside the limit, and are queried through this host.
         run(roll, 0, play(roll, "name: One", STOP), "-l", "etcd1");
-        assertThat(run(roll, 4, play(roll, "name: Two", STOP), "-l", "etcd2"))
-                .contains("unhealthy: etcd1");
+        assertThat(run(roll, 4, play(roll, "name: Two", STOP), "-l", "etcd2")).contains("unhealthy: etcd1");
 
         assertThat(run(roll, 0, play(roll, "allow_outage: true", STOP))).contains("OUTAGE ALLOWED");
         run(roll, 0, play(roll, "name: Cold start", START));
@@ -123,12 +120,7 @@ final class ServiceGuardIT {
 
         rolls(
                 roll,
-                play(
-                        roll,
-                        "name: Maintenance",
-                        STOP,
-                        "command: sleep 1",
-                        "command: systemctl start etcd"),
+                play(roll, "name: Maintenance", STOP, "command: sleep 1", "command: systemctl start etcd"),
                 "etcd2",
                 "etcd3",
                 "etcd1");
@@ -141,10 +133,7 @@ final class ServiceGuardIT {
 
         rolls(
                 roll,
-                play(
-                        roll,
-                        "serial: 1",
-                        "command: {cmd: systemctl --no-block restart etcd, disrupts: etcd}"),
+                play(roll, "serial: 1", "command: {cmd: systemctl --no-block restart etcd, disrupts: etcd}"),
                 "etcd2",
                 "etcd3",
                 "etcd1");
@@ -163,17 +152,12 @@ final class ServiceGuardIT {
     void a_unit_that_the_member_requires_is_guarded() throws Exception {
         TestRoll roll = cluster();
         for (String host : roll.hosts()) {
-            assertThat(
-                            roll.host(host)
-                                    .exec(
-                                            """
-                                            cd /etc/systemd/system && mkdir -p etcd.service.d
-                                            printf '[Service]\\nExecStart=/bin/sleep infinity\\n' > storage.service
-                                            printf '[Unit]\\nRequires=storage.service\\n' > etcd.service.d/zz-test.conf
-                                            systemctl daemon-reload && systemctl start storage
-                                            """)
-                                    .ok())
-                    .isTrue();
+            assertThat(roll.host(host).exec("""
+                cd /etc/systemd/system && mkdir -p etcd.service.d
+                printf '[Service]\\nExecStart=/bin/sleep infinity\\n' > storage.service
+                printf '[Unit]\\nRequires=storage.service\\n' > etcd.service.d/zz-test.conf
+                systemctl daemon-reload && systemctl start storage
+                """).ok()).isTrue();
         }
 
         run(roll, 4, play(roll, "name: Stop", "systemd: {name: storage, state: stopped}"));
@@ -187,26 +171,22 @@ final class ServiceGuardIT {
 
     @Test
     @Tag("slow")
-    void without_credentials_only_a_serial_restart_beside_running_peers_goes_ahead()
-            throws Exception {
+    void without_credentials_only_a_serial_restart_beside_running_peers_goes_ahead() throws Exception {
         TestRoll roll = cluster();
-        for (String step :
-                List.of("user add root:s3cret-pw", "user grant-role root root", "auth enable")) {
+        for (String step : List.of("user add root:s3cret-pw", "user grant-role root root", "auth enable")) {
             assertThat(roll.cluster().etcdctl(step.split(" ")).ok()).isTrue();
         }
 
         assertThat(run(roll, 4, play(roll, "name: All", RESTART))).contains("etcd_auth_user");
-        assertThat(run(roll, 0, play(roll, "serial: 1", RESTART)))
-                .contains("warning", "etcd_auth_user");
-        assertThat(
-                        run(
-                                roll,
-                                0,
-                                play(roll, "name: All", RESTART),
-                                "-e",
-                                "etcd_auth_user=root",
-                                "-e",
-                                "etcd_auth_password=s3cret-pw"))
+        assertThat(run(roll, 0, play(roll, "serial: 1", RESTART))).contains("warning", "etcd_auth_user");
+        assertThat(run(
+                        roll,
+                        0,
+                        play(roll, "name: All", RESTART),
+                        "-e",
+                        "etcd_auth_user=root",
+                        "-e",
+                        "etcd_auth_password=s3cret-pw"))
                 .contains("one member at a time")
                 .doesNotContain("warning", "s3cret-pw");
 
@@ -225,16 +205,10 @@ final class ServiceGuardIT {
         run(roll, 8, play(roll, "serial: 1", edit, "wait_for: {path: /run/go, timeout: 1}"));
         assertThat(Outage.of(roll)).extracting(Outage::host).containsExactly("etcd2", "etcd2");
 
-        FutureTask<LocalCommand.Result> second =
-                roll.begin(
-                        play(
-                                roll,
-                                "serial: 1",
-                                edit,
-                                "command: touch /run/go",
-                                "wait_for: {path: /run/never, timeout: 8}"),
-                        "-e",
-                        "etcd_quorum_timeout=2s");
+        FutureTask<LocalCommand.Result> second = roll.begin(
+                play(roll, "serial: 1", edit, "command: touch /run/go", "wait_for: {path: /run/never, timeout: 8}"),
+                "-e",
+                "etcd_quorum_timeout=2s");
         roll.until(second, () -> roll.host("etcd2").exec("test -e /run/go").ok());
         roll.host("etcd3").exec("systemctl stop etcd");
 
@@ -271,11 +245,6 @@ final class ServiceGuardIT {
         assertThat(roll.leader()).isNotEqualTo("etcd1");
 
         roll.host("etcd3").exec("systemctl stop etcd");
-        run(
-                roll,
-                4,
-                play(roll, "allow_outage: true", "etcd.start: {always: true, quorum_timeout: 1s}"),
-                "-l",
-                "etcd1");
+        run(roll, 4, play(roll, "allow_outage: true", "etcd.start: {always: true, quorum_timeout: 1s}"), "-l", "etcd1");
     }
 }

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * reset after each test class.
  */
 public final class SharedLab implements ParameterResolver, AfterAllCallback {
-    private static final ExtensionContext.Namespace NAMESPACE =
-            ExtensionContext.Namespace.create(SharedLab.class);
+    private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedLab.class);
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -22,7 +21,9 @@ public final class SharedLab implements ParameterResolver, AfterAllCallback {
 
     @Override
     public TestSite resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return store(context).getOrComputeIfAbsent(Booted.class, _ -> boot(), Booted.class).site();
+        return store(context)
+                .getOrComputeIfAbsent(Booted.class, _ -> boot(), Booted.class)
+                .site();
     }
 
     @Override
@@ -39,10 +40,9 @@ public final class SharedLab implements ParameterResolver, AfterAllCallback {
 
     private static Booted boot() {
         // The same name in every build, so that the next one removes what a killed one left.
-        String name =
-                "it-shared-"
-                        + System.getProperty(
-                                "lab.fork", Long.toString(ProcessHandle.current().pid()));
+        String name = "it-shared-"
+                + System.getProperty(
+                        "lab.fork", Long.toString(ProcessHandle.current().pid()));
         try {
             return new Booted(TestSite.up(name, 3, HostOptions.standard()));
         } catch (Failure | InterruptedException e) {

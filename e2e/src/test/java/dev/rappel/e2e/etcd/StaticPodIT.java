@@ -50,22 +50,17 @@ final class StaticPodIT {
         }
     }
 
-    private static LocalCommand.Result playbook(String verb, String name, String... arguments)
-            throws Exception {
+    private static LocalCommand.Result playbook(String verb, String name, String... arguments) throws Exception {
         return roll.rappel(verb, Command.PLAYBOOKS.resolve(name), arguments);
     }
 
     /** The arguments that select a version, whose image comes from a local archive. */
     private static String[] to(EtcdVersion version, String... more) throws Exception {
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "-e",
-                                "etcd_target=" + version,
-                                "-e",
-                                "etcd_image_archive="
-                                        + NodePackageCache.ofThisUser()
-                                                .image(site.release(version))));
+        List<String> arguments = new ArrayList<>(List.of(
+                "-e",
+                "etcd_target=" + version,
+                "-e",
+                "etcd_image_archive=" + NodePackageCache.ofThisUser().image(site.release(version))));
         arguments.addAll(Arrays.asList(more));
         return arguments.toArray(String[]::new);
     }
@@ -83,10 +78,8 @@ final class StaticPodIT {
         try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             roll.assertAllOn("3.6.14");
-            assertSucceeds(
-                    playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
-            assertThat(host.exec("cat " + MANIFEST).out())
-                    .isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
+            assertSucceeds(playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
+            assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
 
             assertSucceeds(playbook("run", TestRoll.CANCEL, "-y"));
             roll.assertAllOn("3.7.1");

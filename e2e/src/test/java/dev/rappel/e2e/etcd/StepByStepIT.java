@@ -31,28 +31,27 @@ final class StepByStepIT {
     /**
      * Installs a package that ships etcd's unit and restarts it on upgrade, and offers a newer one.
      */
-    private static final String PACKAGE =
-            """
-            set -e
-            mkdir -p /srv/repo /tmp/deb/DEBIAN /tmp/deb/usr/lib/systemd/system && cd /srv/repo
-            cp "$(systemctl show --value -p FragmentPath etcd)" /tmp/deb/usr/lib/systemd/system/
-            printf '#!/bin/sh\\nsystemctl daemon-reload\\n[ -z "$2" ] || systemctl restart etcd\\n' > /tmp/deb/DEBIAN/postinst
-            chmod 755 /tmp/deb/DEBIAN/postinst
-            for v in 1.0 2.0; do
-              printf 'Package: lab-etcd\\nVersion: %s\\nArchitecture: all\\nMaintainer: lab\\nDescription: test\\n' \
-                $v > /tmp/deb/DEBIAN/control
-              dpkg-deb --root-owner-group -b /tmp/deb lab-etcd.deb
-              [ $v != 1.0 ] || dpkg -i lab-etcd.deb
-            done
-            {
-              dpkg-deb -f lab-etcd.deb
-              echo "Filename: ./lab-etcd.deb"
-              echo "Size: $(stat -c %s lab-etcd.deb)"
-              echo "SHA256: $(sha256sum < lab-etcd.deb | cut -d ' ' -f 1)"
-            } > Packages
-            rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*
-            echo 'deb [trusted=yes] file:/srv/repo ./' > /etc/apt/sources.list.d/lab.list
-            """;
+    private static final String PACKAGE = """
+        set -e
+        mkdir -p /srv/repo /tmp/deb/DEBIAN /tmp/deb/usr/lib/systemd/system && cd /srv/repo
+        cp "$(systemctl show --value -p FragmentPath etcd)" /tmp/deb/usr/lib/systemd/system/
+        printf '#!/bin/sh\\nsystemctl daemon-reload\\n[ -z "$2" ] || systemctl restart etcd\\n' > /tmp/deb/DEBIAN/postinst
+        chmod 755 /tmp/deb/DEBIAN/postinst
+        for v in 1.0 2.0; do
+          printf 'Package: lab-etcd\\nVersion: %s\\nArchitecture: all\\nMaintainer: lab\\nDescription: test\\n' \
+            $v > /tmp/deb/DEBIAN/control
+          dpkg-deb --root-owner-group -b /tmp/deb lab-etcd.deb
+          [ $v != 1.0 ] || dpkg -i lab-etcd.deb
+        done
+        {
+          dpkg-deb -f lab-etcd.deb
+          echo "Filename: ./lab-etcd.deb"
+          echo "Size: $(stat -c %s lab-etcd.deb)"
+          echo "SHA256: $(sha256sum < lab-etcd.deb | cut -d ' ' -f 1)"
+        } > Packages
+        rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*
+        echo 'deb [trusted=yes] file:/srv/repo ./' > /etc/apt/sources.list.d/lab.list
+        """;
 
     private static TestSite site;
 
@@ -80,8 +79,7 @@ final class StepByStepIT {
         }
     }
 
-    private LocalCommand.Result expect(int status, String verb, Path playbook, String... options)
-            throws Exception {
+    private LocalCommand.Result expect(int status, String verb, Path playbook, String... options) throws Exception {
         LocalCommand.Result result = roll.rappel(verb, playbook, options);
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
         return result;
@@ -105,13 +103,13 @@ final class StepByStepIT {
     }
 
     @Test
-    void
-            a_member_that_does_not_start_is_rolled_back_and_one_left_stopped_is_started_by_the_next_run()
-                    throws Exception {
+    void a_member_that_does_not_start_is_rolled_back_and_one_left_stopped_is_started_by_the_next_run()
+            throws Exception {
         String dropIn = "/etc/systemd/system/etcd.service.d/zz-test.conf";
         roll.host("etcd1")
                 .putText(
-                        "[Service]\nExecStartPre=/bin/sh -c '/usr/local/bin/etcd --version | grep -q \"Version: 3.7\"'\n",
+                        "[Service]\n"
+                                + "ExecStartPre=/bin/sh -c '/usr/local/bin/etcd --version | grep -q \"Version: 3.7\"'\n",
                         dropIn,
                         "0644",
                         "root:root");
@@ -128,17 +126,14 @@ final class StepByStepIT {
 
     @Test
     void a_command_that_reboots_the_host_is_waited_for() throws Exception {
-        Path playbook =
-                roll.written(
-                        "reboot.yml",
-                        """
-                        - hosts: etcd
-                          become: true
-                          tasks:
-                            - shell:
-                                cmd: systemctl reboot; [ {{inventory_hostname}} != etcd3 ] || sleep 600
-                                disrupts: host
-                        """);
+        Path playbook = roll.written("reboot.yml", """
+            - hosts: etcd
+              become: true
+              tasks:
+                - shell:
+                    cmd: systemctl reboot; [ {{inventory_hostname}} != etcd3 ] || sleep 600
+                    disrupts: host
+            """);
 
         expect(0, "run", playbook, "-y");
 
@@ -151,16 +146,13 @@ final class StepByStepIT {
         for (String host : roll.hosts()) {
             assertThat(roll.host(host).exec(PACKAGE).ok()).isTrue();
         }
-        Path playbook =
-                roll.written(
-                        "upgrade.yml",
-                        """
-                        - hosts: etcd
-                          become: true
-                          tasks:
-                            - systemd: {daemon_reload: true}
-                            - package: {name: "*", state: latest, update_cache: true}
-                        """);
+        Path playbook = roll.written("upgrade.yml", """
+            - hosts: etcd
+              become: true
+              tasks:
+                - systemd: {daemon_reload: true}
+                - package: {name: "*", state: latest, update_cache: true}
+            """);
 
         assertThat(expect(0, "run", playbook, "-y").out()).contains("may restart etcd.service");
 

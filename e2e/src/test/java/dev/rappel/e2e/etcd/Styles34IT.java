@@ -43,10 +43,9 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class Styles34IT {
     private static final String LAB = "e2e34-styles";
-    private static final ConfigStyle[] STYLES =
-            Arrays.stream(ConfigStyle.values())
-                    .filter(style -> style != ConfigStyle.KUBEADM)
-                    .toArray(ConfigStyle[]::new);
+    private static final ConfigStyle[] STYLES = Arrays.stream(ConfigStyle.values())
+            .filter(style -> style != ConfigStyle.KUBEADM)
+            .toArray(ConfigStyle[]::new);
 
     private final LabLifecycle labs = LabLifecycle.ofThisUser();
     private final List<LabCluster> clusters = new ArrayList<>();
@@ -60,28 +59,20 @@ final class Styles34IT {
         labs.down(LAB, ProgressListener.SILENT);
         ReleaseStore store = ReleaseStore.ofThisUser();
         old = store.get(new EtcdVersion(3, 4, 23), ReleaseArch.current(), ProgressListener.SILENT);
-        Release next =
-                store.get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT);
-        lab =
-                labs.up(
-                        LabSpec.of(LAB, HostOptions.standard(), STYLES.length),
-                        ProgressListener.SILENT);
+        Release next = store.get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT);
+        lab = labs.up(LabSpec.of(LAB, HostOptions.standard(), STYLES.length), ProgressListener.SILENT);
         for (int i = 0; i < STYLES.length; i++) {
-            clusters.add(
-                    LabCluster.start(
-                            ClusterSpec.of(1, next.version())
-                                    .style(STYLES[i])
-                                    .tls(
-                                            i % 2 == 0
-                                                    ? TlsMode.off()
-                                                    : TlsMode.mutual(KeyFormat.SEC1))
-                                    .flag("experimental-compaction-sleep-interval", "20ms")
-                                    .flag("backend-bbolt-freelist-type", "array")
-                                    .flag("pre-vote", "false"),
-                            List.of(host(i)),
-                            next,
-                            lab.hosts().directory().path().resolve(STYLES[i].word()),
-                            ProgressListener.SILENT));
+            clusters.add(LabCluster.start(
+                    ClusterSpec.of(1, next.version())
+                            .style(STYLES[i])
+                            .tls(i % 2 == 0 ? TlsMode.off() : TlsMode.mutual(KeyFormat.SEC1))
+                            .flag("experimental-compaction-sleep-interval", "20ms")
+                            .flag("backend-bbolt-freelist-type", "array")
+                            .flag("pre-vote", "false"),
+                    List.of(host(i)),
+                    next,
+                    lab.hosts().directory().path().resolve(STYLES[i].word()),
+                    ProgressListener.SILENT));
         }
     }
 
@@ -98,25 +89,24 @@ final class Styles34IT {
     void every_style_is_translated_and_a_real_3_4_starts_with_the_result() throws Exception {
         Path group = Files.writeString(folder.resolve("etcd.yml"), "etcd: {children: {hosts: }}\n");
         for (int i = 0; i < STYLES.length; i++) {
-            LocalCommand.Result plan =
-                    rappel(
-                            "plan",
-                            Playbook34.SHIPPED.toString(),
-                            "-i",
-                            lab.inventory().toString(),
-                            "-i",
-                            group.toString(),
-                            "-l",
-                            host(i).name(),
-                            "--no-save",
-                            "-e",
-                            "etcd_archive=" + old.archive(),
-                            "-e",
-                            "etcd_target=3.4.23",
-                            "-e",
-                            "etcd_any_patch=true",
-                            "-e",
-                            "etcd_backups=" + folder);
+            LocalCommand.Result plan = rappel(
+                    "plan",
+                    Playbook34.SHIPPED.toString(),
+                    "-i",
+                    lab.inventory().toString(),
+                    "-i",
+                    group.toString(),
+                    "-l",
+                    host(i).name(),
+                    "--no-save",
+                    "-e",
+                    "etcd_archive=" + old.archive(),
+                    "-e",
+                    "etcd_target=3.4.23",
+                    "-e",
+                    "etcd_any_patch=true",
+                    "-e",
+                    "etcd_backups=" + folder);
             assertThat(plan.status()).as(STYLES[i].word()).isZero();
             assertThat(plan.out())
                     .as(STYLES[i].word())
@@ -128,54 +118,45 @@ final class Styles34IT {
                     .contains("1 restart, 0 blocked");
         }
 
-        Path rewrite =
-                Files.writeString(
-                        folder.resolve("rewrite.yml"),
-                        """
-                        - hosts: hosts
-                          become: true
-                          tasks:
-                            - etcd.config:
-                                from: "3.5"
-                                to: "3.4"
-                        """);
+        Path rewrite = Files.writeString(folder.resolve("rewrite.yml"), """
+            - hosts: hosts
+              become: true
+              tasks:
+                - etcd.config:
+                    from: "3.5"
+                    to: "3.4"
+            """);
         LocalCommand.Result written =
                 rappel("run", rewrite.toString(), "-y", "-i", lab.inventory().toString());
         assertThat(written.status()).as(written.out() + written.err()).isZero();
         for (int i = 0; i < STYLES.length; i++) {
             startsWith34(i);
         }
-        LocalCommand.Result again =
-                rappel(
-                        "plan",
-                        rewrite.toString(),
-                        "-i",
-                        lab.inventory().toString(),
-                        "--no-save",
-                        "--detailed-exitcode");
+        LocalCommand.Result again = rappel(
+                "plan", rewrite.toString(), "-i", lab.inventory().toString(), "--no-save", "--detailed-exitcode");
         assertThat(again.status()).as(again.out()).isZero();
     }
 
     /** Starts 3.4 with the translated configuration and an empty data directory. */
     private void startsWith34(int i) throws Exception {
         LabHost host = host(i);
-        String binary =
-                Stream.of("/usr/local/bin/etcd", "/usr/bin/etcd", "/opt/etcd/etcd")
-                        .filter(p -> isExecutable(host, p))
-                        .findFirst()
-                        .orElseThrow();
+        String binary = Stream.of("/usr/local/bin/etcd", "/usr/bin/etcd", "/opt/etcd/etcd")
+                .filter(p -> isExecutable(host, p))
+                .findFirst()
+                .orElseThrow();
         host.exec("systemctl stop etcd; find /var/lib/etcd* -depth -name member -exec rm -rf {} +");
         host.put(old.etcd(), binary, "0755", "root:root");
         LocalCommand.Result start = host.exec("systemctl daemon-reload; systemctl start etcd");
         assertThat(start.ok())
-                .as(STYLES[i].word() + host.exec("journalctl -o cat -n 30 -u etcd").out())
+                .as(STYLES[i].word()
+                        + host.exec("journalctl -o cat -n 30 -u etcd").out())
                 .isTrue();
-        assertThat(
-                        clusters.get(i).settle(Duration.ofSeconds(30)).members().stream()
-                                .map(m -> m.answer().orElseThrow().version().toString()))
+        assertThat(clusters.get(i).settle(Duration.ofSeconds(30)).members().stream()
+                        .map(m -> m.answer().orElseThrow().version().toString()))
                 .as(STYLES[i].word())
                 .containsExactly("3.4.23");
-        assertThat(host.exec("cat /proc/$(pidof etcd)/environ /proc/$(pidof etcd)/cmdline").out())
+        assertThat(host.exec("cat /proc/$(pidof etcd)/environ /proc/$(pidof etcd)/cmdline")
+                        .out())
                 .as(STYLES[i].word())
                 .doesNotContain("compaction-sleep", "COMPACTION_SLEEP");
     }

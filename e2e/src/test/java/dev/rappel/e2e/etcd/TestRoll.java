@@ -34,18 +34,17 @@ public final class TestRoll {
     public static final String DOWN = "etcd-downgrade-3.7-to-3.6.yml";
     public static final String CANCEL = "etcd-downgrade-cancel.yml";
 
-    private static final Set<String> NO_ARCHIVE =
-            Set.of(
-                    CANCEL,
-                    "etcd-change-version.yml",
-                    "etcd-clean-up.yml",
-                    "etcd-defrag.yml",
-                    "etcd-reboot-hosts.yml",
-                    "etcd-renew-certificates.yml",
-                    "etcd-restore.yml",
-                    "etcd-replace-member.yml",
-                    "etcd-rolling-restart.yml",
-                    "etcd-tune.yml");
+    private static final Set<String> NO_ARCHIVE = Set.of(
+            CANCEL,
+            "etcd-change-version.yml",
+            "etcd-clean-up.yml",
+            "etcd-defrag.yml",
+            "etcd-reboot-hosts.yml",
+            "etcd-renew-certificates.yml",
+            "etcd-restore.yml",
+            "etcd-replace-member.yml",
+            "etcd-rolling-restart.yml",
+            "etcd-tune.yml");
 
     private final LabCluster cluster;
     private final TestSite site;
@@ -117,9 +116,9 @@ public final class TestRoll {
         String name = playbook.getFileName().toString();
         if (!NO_ARCHIVE.contains(name)
                 && !name.startsWith("etcd-back-to-")
-                && Arrays.stream(arguments)
-                        .noneMatch(argument -> argument.startsWith("etcd_archive="))) {
-            all.addAll(List.of("-e", "etcd_archive=" + site.release(TestSite.NEW).archive()));
+                && Arrays.stream(arguments).noneMatch(argument -> argument.startsWith("etcd_archive="))) {
+            all.addAll(
+                    List.of("-e", "etcd_archive=" + site.release(TestSite.NEW).archive()));
         }
         all.addAll(Arrays.asList(arguments));
         return new Command(directory).run(all);
@@ -129,18 +128,16 @@ public final class TestRoll {
      * Runs a playbook that needs no archive, and kills the run at the first JSON event that
      * matches.
      */
-    void killAt(String event, Path playbook, String... arguments)
-            throws Failure, InterruptedException {
-        List<String> all =
-                new ArrayList<>(
-                        List.of("run", playbook.toString(), "-y", "-i", inventory.toString()));
+    void killAt(String event, Path playbook, String... arguments) throws Failure, InterruptedException {
+        List<String> all = new ArrayList<>(List.of("run", playbook.toString(), "-y", "-i", inventory.toString()));
         all.addAll(Arrays.asList(arguments));
         new Command(directory).killAt(event, all);
     }
 
     LocalCommand.Result resume(String... arguments) throws Failure, InterruptedException {
         return new Command(directory)
-                .run(Stream.concat(Stream.of("resume", "-y"), Stream.of(arguments)).toList());
+                .run(Stream.concat(Stream.of("resume", "-y"), Stream.of(arguments))
+                        .toList());
     }
 
     /** {@code rappel run PLAN}, of a plan that was saved in {@link #directory}. */
@@ -171,9 +168,7 @@ public final class TestRoll {
 
     /** Writes a copy of the downgrade from 3.7 in which {@code text} is replaced. */
     Path changed(String text, String by) throws IOException {
-        return written(
-                "changed.yml",
-                StandalonePlaybook.replaced(StandalonePlaybook.of("3.7", "3.6"), text, by));
+        return written("changed.yml", StandalonePlaybook.replaced(StandalonePlaybook.of("3.7", "3.6"), text, by));
     }
 
     /** Writes a file to the command's working directory. */
@@ -257,20 +252,19 @@ public final class TestRoll {
         if (status.leader().map(LabMember::name).filter(name::equals).isPresent()) {
             return;
         }
-        String id =
-                status.members().stream()
-                        .filter(m -> m.member().name().equals(name))
-                        .flatMap(m -> m.answer().stream())
-                        .map(LabMemberStatus.Answer::id)
-                        .findFirst()
-                        .orElseThrow();
+        String id = status.members().stream()
+                .filter(m -> m.member().name().equals(name))
+                .flatMap(m -> m.answer().stream())
+                .map(LabMemberStatus.Answer::id)
+                .findFirst()
+                .orElseThrow();
         LocalCommand.Result moved = cluster.etcdctl("move-leader", id);
         assertThat(moved.ok()).as(moved.err()).isTrue();
     }
 
     long keys(String prefix) throws Failure, InterruptedException {
-        String out =
-                cluster.etcdctl("get", prefix, "--prefix", "--count-only", "-w", "fields").out();
+        String out = cluster.etcdctl("get", prefix, "--prefix", "--count-only", "-w", "fields")
+                .out();
         return out.lines()
                 .filter(line -> line.startsWith("\"Count\" : "))
                 .mapToLong(line -> Long.parseLong(line.substring("\"Count\" : ".length())))
@@ -289,8 +283,7 @@ public final class TestRoll {
     public LoadSpec load(String prefix, URI... urls) {
         LoadSpec spec = LoadSpec.of(List.of(urls)).prefix(prefix);
         return cluster.pki()
-                .map(pki ->
-                        spec.tls(ClientPemFiles.mutual(pki.ca(), pki.client(), pki.clientKey())))
+                .map(pki -> spec.tls(ClientPemFiles.mutual(pki.ca(), pki.client(), pki.clientKey())))
                 .orElse(spec);
     }
 }

@@ -34,20 +34,17 @@ public final class TestSite {
     private final LabHosts hosts;
     private int clusters;
 
-    private TestSite(String name, int count, HostOptions options)
-            throws Failure, InterruptedException {
+    private TestSite(String name, int count, HostOptions options) throws Failure, InterruptedException {
         this.name = name;
         this.docker = DockerCli.ready(cache, ProgressListener.SILENT);
         LabHosts.down(docker, cache, name, ProgressListener.SILENT); // leftovers of a killed run
-        List<HostSpec> specs =
-                IntStream.rangeClosed(1, count)
-                        .mapToObj(i -> new HostSpec("etcd" + i, options))
-                        .toList();
+        List<HostSpec> specs = IntStream.rangeClosed(1, count)
+                .mapToObj(i -> new HostSpec("etcd" + i, options))
+                .toList();
         this.hosts = LabHosts.up(docker, cache, name, specs, ProgressListener.SILENT);
     }
 
-    public static TestSite up(String name, int count, HostOptions options)
-            throws Failure, InterruptedException {
+    public static TestSite up(String name, int count, HostOptions options) throws Failure, InterruptedException {
         return new TestSite(name, count, options);
     }
 
@@ -76,35 +73,23 @@ public final class TestSite {
         List<LabHost> members = hosts.targets().subList(0, spec.hosts());
         for (LabHost host : members) {
             // Remove the leftovers of earlier tests.
-            host.exec(
-                    "rm -rf /run/go /var/lib/rappel /etc/systemd/system/etcd.service.d/zz-test.conf");
+            host.exec("rm -rf /run/go /var/lib/rappel /etc/systemd/system/etcd.service.d/zz-test.conf");
         }
         // A member of an earlier, larger cluster would go on looking for the others.
         LabCluster.wipe(hosts.targets().subList(spec.hosts(), hosts.targets().size()));
         Path folder = hosts.directory().path().resolve("cluster-" + ++clusters);
         Files.createDirectories(folder);
-        LabCluster cluster =
-                LabCluster.start(
-                        spec,
-                        members,
-                        release(spec.version()),
-                        hosts.directory().path(),
-                        ProgressListener.SILENT);
+        LabCluster cluster = LabCluster.start(
+                spec, members, release(spec.version()), hosts.directory().path(), ProgressListener.SILENT);
         cluster.settle(Duration.ofSeconds(60));
         return new TestRoll(cluster, this, folder, inventory(members, folder));
     }
 
     /** Starts a second cluster, of a single member, beside that of {@link #cluster}. */
-    public LabCluster otherCluster(String host, EtcdVersion version)
-            throws Failure, InterruptedException, IOException {
-        Path folder =
-                Files.createDirectories(hosts.directory().path().resolve("cluster-" + ++clusters));
+    public LabCluster otherCluster(String host, EtcdVersion version) throws Failure, InterruptedException, IOException {
+        Path folder = Files.createDirectories(hosts.directory().path().resolve("cluster-" + ++clusters));
         return LabCluster.start(
-                ClusterSpec.of(1, version),
-                List.of(host(host)),
-                release(version),
-                folder,
-                ProgressListener.SILENT);
+                ClusterSpec.of(1, version), List.of(host(host)), release(version), folder, ProgressListener.SILENT);
     }
 
     public List<LabHost> hosts() {

@@ -29,12 +29,11 @@ import org.junit.jupiter.api.Test;
 @Tag("maintenance")
 final class TuneIT {
     /** Prints the distinct I/O and CPU priorities of the member's threads. */
-    private static final String PRIORITIES =
-            """
-            cd "/proc/$(systemctl show -P MainPID etcd)/task" || exit
-            ionice -p * | sort -u
-            cat */stat | cut -d ' ' -f 19 | sort -u
-            """;
+    private static final String PRIORITIES = """
+        cd "/proc/$(systemctl show -P MainPID etcd)/task" || exit
+        ionice -p * | sort -u
+        cat */stat | cut -d ' ' -f 19 | sort -u
+        """;
 
     private static TestSite site;
     private TestRoll roll;
@@ -67,29 +66,23 @@ final class TuneIT {
         // One leadership transfer per pass.
         assertThat(report.leadership().changes()).isEqualTo(4);
         for (String host : roll.hosts()) {
-            assertThat(
-                            on(
-                                    host,
-                                    "journalctl -u etcd -o cat | grep -o 'heartbeat-interval.*election-timeout[^,]*' | tail -n 5"))
-                    .isEqualTo(
-                            """
-                            heartbeat-interval":"100ms","election-timeout":"1s"
-                            heartbeat-interval":"100ms","election-timeout":"2.5s"
-                            heartbeat-interval":"500ms","election-timeout":"2.5s"
-                            heartbeat-interval":"100ms","election-timeout":"2.5s"
-                            heartbeat-interval":"100ms","election-timeout":"1s"
-                            """);
+            assertThat(on(
+                            host,
+                            "journalctl -u etcd -o cat | grep -o 'heartbeat-interval.*election-timeout[^,]*' |"
+                                    + " tail -n 5"))
+                    .isEqualTo("""
+                        heartbeat-interval":"100ms","election-timeout":"1s"
+                        heartbeat-interval":"100ms","election-timeout":"2.5s"
+                        heartbeat-interval":"500ms","election-timeout":"2.5s"
+                        heartbeat-interval":"100ms","election-timeout":"2.5s"
+                        heartbeat-interval":"100ms","election-timeout":"1s"
+                        """);
         }
     }
 
     private static String[] timers(int heartbeat, int election) {
         return new String[] {
-            "-e",
-            "tune=heartbeat",
-            "-e",
-            "etcd_heartbeat=" + heartbeat,
-            "-e",
-            "etcd_election=" + election
+            "-e", "tune=heartbeat", "-e", "etcd_heartbeat=" + heartbeat, "-e", "etcd_election=" + election
         };
     }
 
@@ -109,21 +102,13 @@ final class TuneIT {
         }
         for (String host : roll.hosts()) {
             // Each class, and the packets that it has sent.
-            assertThat(
-                            on(
-                                    host,
-                                    "tc -s class show dev eth0 | awk '/^class/ { c = $3 } /Sent/ { print c, ($4 > 9) }'"))
+            assertThat(on(host, "tc -s class show dev eth0 | awk '/^class/ { c = $3 } /Sent/ { print c, ($4 > 9) }'"))
                     .isEqualTo("2380:1 1\n2380:2 1\n");
             assertThat(on(host, PRIORITIES)).isEqualTo("best-effort: prio 0\n-10\n");
         }
         assertNoChanges("-e", "tune=disk,traffic");
 
-        succeeds(
-                "run",
-                "-e",
-                "tune=disk,traffic",
-                "-e",
-                "{etcd_traffic: absent, etcd_priorities: {}}");
+        succeeds("run", "-e", "tune=disk,traffic", "-e", "{etcd_traffic: absent, etcd_priorities: {}}");
         assertThat(on("etcd1", traces)).isEqualTo(before);
         assertThat(on("etcd1", PRIORITIES)).isEqualTo("none: prio 0\n0\n");
         assertThat(roll.processes()).isEqualTo(processes);
@@ -139,8 +124,7 @@ final class TuneIT {
         try (LoadClient clients = LoadClient.start(roll.load("slow/").perSecond(20))) {
             assertThat(succeeds("run", "-e", "tune=heartbeat"))
                     .containsPattern("the network is slow: a round trip takes 1[2-4][0-9] ms")
-                    .contains(
-                            "+ heartbeat-interval=150 (round trips between members take 100 to 150 ms)");
+                    .contains("+ heartbeat-interval=150 (round trips between members take 100 to 150 ms)");
             LoadReport report = clients.stop();
             assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
             assertThat(report.leadership().changes()).isEqualTo(1);
@@ -179,13 +163,11 @@ final class TuneIT {
         return done.out();
     }
 
-    private LocalCommand.Result tune(String verb, String... arguments)
-            throws Failure, InterruptedException {
+    private LocalCommand.Result tune(String verb, String... arguments) throws Failure, InterruptedException {
         List<String> all = new ArrayList<>(Arrays.asList(arguments));
         if (verb.equals("run")) {
             all.add("-y");
         }
-        return roll.rappel(
-                verb, Command.PLAYBOOKS.resolve("etcd-tune.yml"), all.toArray(String[]::new));
+        return roll.rappel(verb, Command.PLAYBOOKS.resolve("etcd-tune.yml"), all.toArray(String[]::new));
     }
 }

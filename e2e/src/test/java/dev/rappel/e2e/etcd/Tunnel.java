@@ -29,28 +29,21 @@ final class Tunnel implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        Process ssh =
-                new ProcessBuilder(
-                                List.of(
-                                        "ssh",
-                                        "-F",
-                                        host.directory().sshConfig().toString(),
-                                        "-o",
-                                        "BatchMode=yes",
-                                        "-o",
-                                        "ExitOnForwardFailure=yes",
-                                        "-N",
-                                        "-L",
-                                        "127.0.0.1:"
-                                                + port
-                                                + ":"
-                                                + host.address()
-                                                + ":"
-                                                + CLIENT_PORT,
-                                        LabHosts.JUMP))
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process ssh = new ProcessBuilder(List.of(
+                        "ssh",
+                        "-F",
+                        host.directory().sshConfig().toString(),
+                        "-o",
+                        "BatchMode=yes",
+                        "-o",
+                        "ExitOnForwardFailure=yes",
+                        "-N",
+                        "-L",
+                        "127.0.0.1:" + port + ":" + host.address() + ":" + CLIENT_PORT,
+                        LabHosts.JUMP))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         Tunnel tunnel = new Tunnel(ssh, port);
         tunnel.open();
         return tunnel;

@@ -8,13 +8,12 @@ import java.util.TreeMap;
 
 /** Fingerprints the processes, binaries and files that must not change. */
 public final class Untouched {
-    private static final String FINGERPRINT =
-            """
-            systemctl show -p MainPID -p NRestarts etcd
-            systemctl cat etcd
-            sha256sum /usr/local/bin/etcd* /usr/bin/etcd*
-            find /etc/systemd /run/systemd/system /etc/etcd* /etc/default /var/lib/rappel -printf '%p %T@\\n'
-            """;
+    private static final String FINGERPRINT = """
+        systemctl show -p MainPID -p NRestarts etcd
+        systemctl cat etcd
+        sha256sum /usr/local/bin/etcd* /usr/bin/etcd*
+        find /etc/systemd /run/systemd/system /etc/etcd* /etc/default /var/lib/rappel -printf '%p %T@\\n'
+        """;
 
     private Untouched() {}
 

@@ -28,8 +28,7 @@ final class UpgradeIT {
     private static final EtcdVersion NEW_37 = new EtcdVersion(3, 7, 4);
 
     @Test
-    void a_3_4_cluster_is_upgraded_to_3_7_and_downgraded_to_3_5_without_data_loss(TestSite site)
-            throws Exception {
+    void a_3_4_cluster_is_upgraded_to_3_7_and_downgraded_to_3_5_without_data_loss(TestSite site) throws Exception {
 
         TestRoll roll = site.cluster(ClusterSpec.of(3, Playbook34.TOO_OLD));
         Path releases = Files.createDirectory(roll.directory().resolve("releases"));
@@ -55,14 +54,7 @@ final class UpgradeIT {
         long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         do {
             // etcd rejects new members during a cluster's first seconds.
-            added =
-                    roll.cluster()
-                            .etcdctl(
-                                    "member",
-                                    "add",
-                                    "gone",
-                                    "--learner",
-                                    "--peer-urls=http://gone:2380");
+            added = roll.cluster().etcdctl("member", "add", "gone", "--learner", "--peer-urls=http://gone:2380");
         } while (added.err().contains("unhealthy cluster") && System.nanoTime() < end);
         assertThat(added.ok()).as(added.err()).isTrue();
         String id = added.out().replaceFirst("(?s)^Member +([0-9a-f]+).*", "$1");
@@ -71,26 +63,23 @@ final class UpgradeIT {
 
     private static void changePatch(TestSite site, TestRoll roll) throws Exception {
         EtcdVersion patch = new EtcdVersion(3, 5, 33);
-        LocalCommand.Result done =
-                roll.rappel(
-                        "run",
-                        Command.PLAYBOOKS.resolve("etcd-patch.yml"),
-                        "-y",
-                        "-e",
-                        "etcd_archive=" + site.release(patch).archive());
+        LocalCommand.Result done = roll.rappel(
+                "run",
+                Command.PLAYBOOKS.resolve("etcd-patch.yml"),
+                "-y",
+                "-e",
+                "etcd_archive=" + site.release(patch).archive());
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         roll.assertAllOn(patch.toString());
     }
 
     private static void changeVersion(TestRoll roll, EtcdVersion target) throws Exception {
         Path playbook = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
-        List<String> arguments =
-                List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
+        List<String> arguments = List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
         LocalCommand.Result done = roll.rappel("run", playbook, with(arguments, "-y"));
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         roll.assertAllOn(target.toString());
-        LocalCommand.Result again =
-                roll.rappel("plan", playbook, with(arguments, "--detailed-exitcode"));
+        LocalCommand.Result again = roll.rappel("plan", playbook, with(arguments, "--detailed-exitcode"));
         assertThat(again.status()).as(again.out() + again.err()).isZero();
     }
 
@@ -101,8 +90,7 @@ final class UpgradeIT {
     private static void cleanUp(TestRoll roll) throws Exception {
         String old = "/usr/local/bin/etcd.3.6.17";
         assertThat(roll.host("etcd1").exec("test -e " + old).ok()).isTrue();
-        LocalCommand.Result done =
-                roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-clean-up.yml"), "-y");
+        LocalCommand.Result done = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-clean-up.yml"), "-y");
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         assertThat(done.out()).contains(old);
         assertThat(roll.host("etcd1").exec("test -e " + old).ok()).isFalse();

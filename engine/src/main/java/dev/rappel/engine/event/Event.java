@@ -41,11 +41,9 @@ public sealed interface Event {
      * @param by the user, machine and process that started the run
      * @param process the process ID
      */
-    record RunStarted(Instant at, String run, Plan plan, String journal, String by, long process)
-            implements Event {}
+    record RunStarted(Instant at, String run, Plan plan, String journal, String by, long process) implements Event {}
 
-    record PlayStarted(Instant at, int play, String title, List<String> hosts, boolean rolls)
-            implements Event {
+    record PlayStarted(Instant at, int play, String title, List<String> hosts, boolean rolls) implements Event {
         public PlayStarted {
             hosts = List.copyOf(hosts);
         }
@@ -57,8 +55,7 @@ public sealed interface Event {
      * @param hosts the remaining hosts, the next one first
      * @param last those that match the strategy's {@code last}
      */
-    record OrderDecided(
-            Instant at, int play, Optional<String> part, List<String> hosts, List<String> last)
+    record OrderDecided(Instant at, int play, Optional<String> part, List<String> hosts, List<String> last)
             implements Event {
         public OrderDecided {
             hosts = List.copyOf(hosts);
@@ -73,16 +70,14 @@ public sealed interface Event {
         }
     }
 
-    record BatchStarted(Instant at, int play, Optional<String> part, int number, List<String> hosts)
-            implements Event {
+    record BatchStarted(Instant at, int play, Optional<String> part, int number, List<String> hosts) implements Event {
         public BatchStarted {
             hosts = List.copyOf(hosts);
         }
     }
 
     /** All tasks of a batch have ended on its hosts, or one has failed. */
-    record BatchEnded(
-            Instant at, int play, int number, List<String> hosts, Duration took, boolean well)
+    record BatchEnded(Instant at, int play, int number, List<String> hosts, Duration took, boolean well)
             implements Event {
         public BatchEnded {
             hosts = List.copyOf(hosts);
@@ -115,45 +110,30 @@ public sealed interface Event {
      * @param undo how to roll the change back
      */
     record ChangeStarted(
-            Instant at,
-            TaskPlace place,
-            String on,
-            String module,
-            Optional<String> user,
-            List<Act> acts,
-            Undo undo)
+            Instant at, TaskPlace place, String on, String module, Optional<String> user, List<Act> acts, Undo undo)
             implements Event {
         public ChangeStarted {
             acts = List.copyOf(acts);
         }
     }
 
-    record GuardAsked(Instant at, TaskPlace place, Act act, GuardVerdict verdict)
-            implements Event {}
+    record GuardAsked(Instant at, TaskPlace place, Act act, GuardVerdict verdict) implements Event {}
 
     /**
      * @param number the zero-based index of the act in its change
      * @param remedy whether the act is a remedy that the guard required, rather than part of the
      *     change
      */
-    record ActStarted(Instant at, TaskPlace place, int number, Act act, boolean remedy)
-            implements Event {}
+    record ActStarted(Instant at, TaskPlace place, int number, Act act, boolean remedy) implements Event {}
 
     /**
      * @param receipt present for the last act of a change that modifies the host
      */
     record ActEnded(
-            Instant at,
-            TaskPlace place,
-            int number,
-            Act act,
-            boolean remedy,
-            Duration took,
-            Optional<Receipt> receipt)
+            Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took, Optional<Receipt> receipt)
             implements Event {
         /** The end of an act that does not complete a change. */
-        public ActEnded(
-                Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took) {
+        public ActEnded(Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took) {
             this(at, place, number, act, remedy, took, Optional.empty());
         }
     }
@@ -175,11 +155,9 @@ public sealed interface Event {
      * @param result the value for {@code register}
      * @param facts the published facts and set variables, by name
      */
-    record ResultKnown(Instant at, TaskPlace place, Value.MapValue result, Value.MapValue facts)
-            implements Event {}
+    record ResultKnown(Instant at, TaskPlace place, Value.MapValue result, Value.MapValue facts) implements Event {}
 
-    record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took)
-            implements Event {}
+    record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took) implements Event {}
 
     /** A task failed on a host, which is rolled back next. */
     record TaskFailed(Instant at, TaskPlace place, Failure failure) implements Event {}
@@ -194,13 +172,7 @@ public sealed interface Event {
      * @param partly whether earlier changes were kept because undoing them would need another
      *     interruption
      */
-    record UndoEnded(
-            Instant at,
-            String host,
-            Optional<Failure> stuck,
-            List<String> left,
-            boolean partly,
-            Duration took)
+    record UndoEnded(Instant at, String host, Optional<Failure> stuck, List<String> left, boolean partly, Duration took)
             implements Event {
         public UndoEnded {
             left = List.copyOf(left);
@@ -233,8 +205,7 @@ public sealed interface Event {
     record Sampled(Instant at, String name, Value.MapValue figures) implements Event {}
 
     /** A background task has ended; {@code saw} holds its final measurements. */
-    record BackgroundEnded(Instant at, String name, Value.MapValue saw, List<String> summary)
-            implements Event {
+    record BackgroundEnded(Instant at, String name, Value.MapValue saw, List<String> summary) implements Event {
         public BackgroundEnded {
             summary = List.copyOf(summary);
         }

@@ -76,8 +76,7 @@ record EventFieldReader(JsonNode node) {
     }
 
     TaskPlace place() {
-        return new TaskPlace(
-                count("play"), count("task"), count("turn"), text("host"), text("title"));
+        return new TaskPlace(count("play"), count("task"), count("turn"), text("host"), text("title"));
     }
 
     Act act(String field) {
@@ -131,49 +130,43 @@ record EventFieldReader(JsonNode node) {
         List<HostSummary> hosts = new ArrayList<>();
         for (JsonNode one : node.path(field)) {
             EventFieldReader host = new EventFieldReader(one);
-            hosts.add(
-                    new HostSummary(
-                            host.text("host"),
-                            host.enumValue("standing", HostStatus.class),
-                            host.count("changed"),
-                            host.count("same"),
-                            host.count("skipped")));
+            hosts.add(new HostSummary(
+                    host.text("host"),
+                    host.enumValue("standing", HostStatus.class),
+                    host.count("changed"),
+                    host.count("same"),
+                    host.count("skipped")));
         }
         return hosts;
     }
 
     List<NextCommand> commands(String field) {
         return objects(field)
-                .map(command ->
-                        new NextCommand(
-                                command.enumValue("purpose", NextCommand.Purpose.class),
-                                command.texts("arguments"),
-                                command.inputs()))
+                .map(command -> new NextCommand(
+                        command.enumValue("purpose", NextCommand.Purpose.class),
+                        command.texts("arguments"),
+                        command.inputs()))
                 .toList();
     }
 
     Optional<RollbackRecipe> rollback(String field) {
         return Optional.ofNullable(node.get(field))
                 .map(EventFieldReader::new)
-                .map(rollback ->
-                        new RollbackRecipe(
-                                rollback.optionalText("playbook"),
-                                rollback.texts("variables"),
-                                rollback.inputs(),
-                                rollback.texts("dropped"),
-                                rollback.optionalText("hosts_variable")));
+                .map(rollback -> new RollbackRecipe(
+                        rollback.optionalText("playbook"),
+                        rollback.texts("variables"),
+                        rollback.inputs(),
+                        rollback.texts("dropped"),
+                        rollback.optionalText("hosts_variable")));
     }
 
     private List<RollbackRecipe.Input> inputs() {
         return objects("inputs")
-                .map(input ->
-                        new RollbackRecipe.Input(
-                                input.text("placeholder"), input.text("description")))
+                .map(input -> new RollbackRecipe.Input(input.text("placeholder"), input.text("description")))
                 .toList();
     }
 
     private Stream<EventFieldReader> objects(String field) {
-        return StreamSupport.stream(node.path(field).spliterator(), false)
-                .map(EventFieldReader::new);
+        return StreamSupport.stream(node.path(field).spliterator(), false).map(EventFieldReader::new);
     }
 }

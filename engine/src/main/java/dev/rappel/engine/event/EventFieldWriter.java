@@ -133,8 +133,7 @@ final class EventFieldWriter {
 
     EventFieldWriter receipt(Optional<Event.Receipt> receipt) {
         if (journal) {
-            receipt.ifPresent(
-                    r -> node.put("arguments", r.arguments()).set("done", values.write(r.done())));
+            receipt.ifPresent(r -> node.put("arguments", r.arguments()).set("done", values.write(r.done())));
         }
         return this;
     }
@@ -157,10 +156,10 @@ final class EventFieldWriter {
         switch (verdict) {
             case GuardVerdict.Allowed _ -> bool("allowed", true);
             case GuardVerdict.Denied denied ->
-                    bool("allowed", false)
-                            .enumValue("reason", denied.reason())
-                            .text("why", denied.why())
-                            .text("help", denied.help());
+                bool("allowed", false)
+                        .enumValue("reason", denied.reason())
+                        .text("why", denied.why())
+                        .text("help", denied.help());
         }
         return value("seen", verdict.seen());
     }
@@ -187,14 +186,13 @@ final class EventFieldWriter {
     EventFieldWriter hosts(String field, List<HostSummary> hosts) {
         ArrayNode list = node.putArray(field);
         for (HostSummary host : hosts) {
-            list.add(
-                    new EventFieldWriter(secrets, journal)
-                            .text("host", host.host())
-                            .enumValue("standing", host.standing())
-                            .number("changed", host.changed())
-                            .number("same", host.same())
-                            .number("skipped", host.skipped())
-                            .node());
+            list.add(new EventFieldWriter(secrets, journal)
+                    .text("host", host.host())
+                    .enumValue("standing", host.standing())
+                    .number("changed", host.changed())
+                    .number("same", host.same())
+                    .number("skipped", host.skipped())
+                    .node());
         }
         return this;
     }
@@ -202,37 +200,33 @@ final class EventFieldWriter {
     EventFieldWriter commands(String field, List<NextCommand> commands) {
         ArrayNode list = node.putArray(field);
         for (NextCommand command : commands) {
-            list.add(
-                    new EventFieldWriter(secrets, journal)
-                            .enumValue("purpose", command.purpose())
-                            .texts("arguments", command.arguments())
-                            .text("line", command.line())
-                            .inputs(command.inputs())
-                            .node());
+            list.add(new EventFieldWriter(secrets, journal)
+                    .enumValue("purpose", command.purpose())
+                    .texts("arguments", command.arguments())
+                    .text("line", command.line())
+                    .inputs(command.inputs())
+                    .node());
         }
         return this;
     }
 
     EventFieldWriter rollback(String field, Optional<RollbackRecipe> rollback) {
-        rollback.ifPresent(known ->
-                node.set(
-                        field,
-                        new EventFieldWriter(secrets, journal)
-                                .text("playbook", known.playbook())
-                                .texts("variables", known.variables())
-                                .inputs(known.inputs())
-                                .texts("dropped", known.dropped())
-                                .text("hosts_variable", known.hostsVariable())
-                                .node()));
+        rollback.ifPresent(known -> node.set(
+                field,
+                new EventFieldWriter(secrets, journal)
+                        .text("playbook", known.playbook())
+                        .texts("variables", known.variables())
+                        .inputs(known.inputs())
+                        .texts("dropped", known.dropped())
+                        .text("hosts_variable", known.hostsVariable())
+                        .node()));
         return this;
     }
 
     private EventFieldWriter inputs(List<RollbackRecipe.Input> inputs) {
         ArrayNode list = node.putArray("inputs");
         inputs.forEach(input ->
-                list.addObject()
-                        .put("placeholder", input.placeholder())
-                        .put("description", input.description()));
+                list.addObject().put("placeholder", input.placeholder()).put("description", input.description()));
         return this;
     }
 }

@@ -36,97 +36,91 @@ public final class EventJson {
         EventFieldWriter to = new EventFieldWriter(secrets, journal);
         switch (event) {
             case Event.RunStarted e ->
-                    to.event("run_started", e)
-                            .text("run", e.run())
-                            .text("journal", e.journal())
-                            .plan("plan", e.plan())
-                            .text("by", e.by())
-                            .number("process", e.process());
+                to.event("run_started", e)
+                        .text("run", e.run())
+                        .text("journal", e.journal())
+                        .plan("plan", e.plan())
+                        .text("by", e.by())
+                        .number("process", e.process());
             case Event.PlayStarted e ->
-                    to.event("play_started", e)
-                            .number("play", e.play())
-                            .text("title", e.title())
-                            .texts("hosts", e.hosts())
-                            .bool("rolls", e.rolls());
+                to.event("play_started", e)
+                        .number("play", e.play())
+                        .text("title", e.title())
+                        .texts("hosts", e.hosts())
+                        .bool("rolls", e.rolls());
             case Event.OrderDecided e ->
-                    to.event("order_decided", e)
-                            .number("play", e.play())
-                            .text("part", e.part())
-                            .texts("hosts", e.hosts())
-                            .texts("last", e.last());
+                to.event("order_decided", e)
+                        .number("play", e.play())
+                        .text("part", e.part())
+                        .texts("hosts", e.hosts())
+                        .texts("last", e.last());
             case Event.BatchConfirmed e ->
-                    to.event("batch_confirmed", e)
-                            .number("play", e.play())
-                            .texts("hosts", e.hosts())
-                            .bool("yes", e.yes());
+                to.event("batch_confirmed", e)
+                        .number("play", e.play())
+                        .texts("hosts", e.hosts())
+                        .bool("yes", e.yes());
             case Event.BatchStarted e ->
-                    to.event("batch_started", e)
-                            .number("play", e.play())
-                            .text("part", e.part())
-                            .number("number", e.number())
-                            .texts("hosts", e.hosts());
+                to.event("batch_started", e)
+                        .number("play", e.play())
+                        .text("part", e.part())
+                        .number("number", e.number())
+                        .texts("hosts", e.hosts());
             case Event.BatchEnded e ->
-                    to.event("batch_ended", e)
-                            .number("play", e.play())
-                            .number("number", e.number())
-                            .texts("hosts", e.hosts())
-                            .seconds("took", e.took())
-                            .bool("well", e.well());
+                to.event("batch_ended", e)
+                        .number("play", e.play())
+                        .number("number", e.number())
+                        .texts("hosts", e.hosts())
+                        .seconds("took", e.took())
+                        .bool("well", e.well());
             case Event.HostDone e ->
-                    to.event("host_done", e).number("play", e.play()).text("host", e.host());
+                to.event("host_done", e).number("play", e.play()).text("host", e.host());
             case Event.TaskStarted e -> to.event("task_started", e).place(e.place());
             case Event.Progress e -> to.event("says", e).place(e.place()).text("text", e.text());
             case Event.Message e ->
-                    to.event("message", e)
-                            .place(e.place())
-                            .text("text", e.text())
-                            .number("verbosity", e.verbosity());
+                to.event("message", e).place(e.place()).text("text", e.text()).number("verbosity", e.verbosity());
             case Event.ChangeStarted e ->
-                    to.event("change_started", e)
-                            .place(e.place())
-                            .text("on", e.on())
-                            .text("module", e.module())
-                            .text("user", e.user())
-                            .acts("acts", e.acts())
-                            .undo("undo", e.undo());
+                to.event("change_started", e)
+                        .place(e.place())
+                        .text("on", e.on())
+                        .text("module", e.module())
+                        .text("user", e.user())
+                        .acts("acts", e.acts())
+                        .undo("undo", e.undo());
             case Event.GuardAsked e ->
-                    to.event("guarded", e)
-                            .place(e.place())
-                            .act("act", e.act())
-                            .verdict(e.verdict());
+                to.event("guarded", e).place(e.place()).act("act", e.act()).verdict(e.verdict());
             case Event.ActStarted e ->
-                    to.event("act_started", e)
-                            .place(e.place())
-                            .number("number", e.number())
-                            .act("act", e.act())
-                            .mark("remedy", e.remedy());
+                to.event("act_started", e)
+                        .place(e.place())
+                        .number("number", e.number())
+                        .act("act", e.act())
+                        .mark("remedy", e.remedy());
             case Event.ActEnded e ->
-                    to.event("act_ended", e)
-                            .place(e.place())
-                            .number("number", e.number())
-                            .act("act", e.act())
-                            .mark("remedy", e.remedy())
-                            .seconds("took", e.took())
-                            .receipt(e.receipt());
+                to.event("act_ended", e)
+                        .place(e.place())
+                        .number("number", e.number())
+                        .act("act", e.act())
+                        .mark("remedy", e.remedy())
+                        .seconds("took", e.took())
+                        .receipt(e.receipt());
             case Event.ActRefused e ->
-                    to.event("act_refused", e).place(e.place()).number("number", e.number());
+                to.event("act_refused", e).place(e.place()).number("number", e.number());
             case Event.ResultKnown e ->
-                    to.event("result", e)
-                            .place(e.place())
-                            .value("result", e.result())
-                            .value("facts", e.facts());
+                to.event("result", e)
+                        .place(e.place())
+                        .value("result", e.result())
+                        .value("facts", e.facts());
             case Event.TaskEnded e ->
-                    to.event("task_ended", e)
-                            .place(e.place())
-                            .enumValue("end", e.end())
-                            .text("note", e.note())
-                            .seconds("took", e.took());
+                to.event("task_ended", e)
+                        .place(e.place())
+                        .enumValue("end", e.end())
+                        .text("note", e.note())
+                        .seconds("took", e.took());
             case Event.TaskFailed e ->
-                    to.event("task_failed", e).place(e.place()).failure("failure", e.failure());
+                to.event("task_failed", e).place(e.place()).failure("failure", e.failure());
             case Event.UndoStarted e ->
-                    to.event("undo_started", e).text("host", e.host()).number("acts", e.acts());
+                to.event("undo_started", e).text("host", e.host()).number("acts", e.acts());
             case Event.UndoStepStarted e ->
-                    to.event("undo_step", e).place(e.place()).step("step", e.step());
+                to.event("undo_step", e).place(e.place()).step("step", e.step());
             case Event.UndoEnded e -> {
                 to.event("undo_ended", e)
                         .text("host", e.host())
@@ -137,38 +131,39 @@ public final class EventJson {
                 }
                 to.mark("partly", e.partly()).seconds("took", e.took());
             }
-            case Event.RollbackChanged e ->
-                    to.event("rollback_changed", e).rollback("rollback", e.rollback());
+            case Event.RollbackChanged e -> to.event("rollback_changed", e).rollback("rollback", e.rollback());
             case Event.SoakStarted e ->
-                    to.event("soaking", e).number("play", e.play()).seconds("time", e.time());
+                to.event("soaking", e).number("play", e.play()).seconds("time", e.time());
             case Event.LeftoversStopped e ->
-                    to.event("cleared", e).text("host", e.host()).texts("ended", e.ended());
+                to.event("cleared", e).text("host", e.host()).texts("ended", e.ended());
             case Event.StopRequested e -> to.event("stopping", e);
             case Event.HostLost e ->
-                    to.event("host_lost", e).text("host", e.host()).failure("failure", e.failure());
-            case Event.Sampled e ->
-                    to.event("sample", e).text("name", e.name()).value("figures", e.figures());
+                to.event("host_lost", e).text("host", e.host()).failure("failure", e.failure());
+            case Event.Sampled e -> to.event("sample", e).text("name", e.name()).value("figures", e.figures());
             case Event.BackgroundEnded e ->
-                    to.event("beside_ended", e)
-                            .text("name", e.name())
-                            .value("saw", e.saw())
-                            .texts("summary", e.summary());
+                to.event("beside_ended", e)
+                        .text("name", e.name())
+                        .value("saw", e.saw())
+                        .texts("summary", e.summary());
             case Event.JournalBroken e -> to.event("journal_broken", e).text("why", e.why());
             case Event.RunEnded e ->
-                    to.event("run_ended", e)
-                            .text("run", e.run())
-                            .bool("well", e.failure().isEmpty())
-                            .hosts("hosts", e.hosts())
-                            .failure("failure", e.failure())
-                            .commands("next", e.next())
-                            .seconds("took", e.took());
+                to.event("run_ended", e)
+                        .text("run", e.run())
+                        .bool("well", e.failure().isEmpty())
+                        .hosts("hosts", e.hosts())
+                        .failure("failure", e.failure())
+                        .commands("next", e.next())
+                        .seconds("took", e.took());
         }
         return to.node();
     }
 
     /** Serializes the value of the {@code next} field alone. */
     public JsonNode commands(List<NextCommand> commands) {
-        return new EventFieldWriter(secrets, false).commands("next", commands).node().path("next");
+        return new EventFieldWriter(secrets, false)
+                .commands("next", commands)
+                .node()
+                .path("next");
     }
 
     /** Serializes a failure outside of an event. */
@@ -187,106 +182,76 @@ public final class EventJson {
         String name = e.text("event");
         return switch (name) {
             case "run_started" ->
-                    new Event.RunStarted(
-                            at,
-                            e.text("run"),
-                            e.plan("plan"),
-                            e.text("journal"),
-                            e.text("by"),
-                            e.number("process"));
+                new Event.RunStarted(
+                        at, e.text("run"), e.plan("plan"), e.text("journal"), e.text("by"), e.number("process"));
             case "play_started" ->
-                    new Event.PlayStarted(
-                            at,
-                            e.count("play"),
-                            e.text("title"),
-                            e.texts("hosts"),
-                            e.bool("rolls"));
+                new Event.PlayStarted(at, e.count("play"), e.text("title"), e.texts("hosts"), e.bool("rolls"));
             case "order_decided" ->
-                    new Event.OrderDecided(
-                            at, e.count("play"), e.optionalText("part"), e.texts("hosts"), e.texts("last"));
-            case "batch_confirmed" ->
-                    new Event.BatchConfirmed(at, e.count("play"), e.texts("hosts"), e.bool("yes"));
+                new Event.OrderDecided(at, e.count("play"), e.optionalText("part"), e.texts("hosts"), e.texts("last"));
+            case "batch_confirmed" -> new Event.BatchConfirmed(at, e.count("play"), e.texts("hosts"), e.bool("yes"));
             case "batch_started" ->
-                    new Event.BatchStarted(
-                            at,
-                            e.count("play"),
-                            e.optionalText("part"),
-                            e.count("number"),
-                            e.texts("hosts"));
+                new Event.BatchStarted(
+                        at, e.count("play"), e.optionalText("part"), e.count("number"), e.texts("hosts"));
             case "batch_ended" ->
-                    new Event.BatchEnded(
-                            at,
-                            e.count("play"),
-                            e.count("number"),
-                            e.texts("hosts"),
-                            e.seconds("took"),
-                            e.bool("well"));
+                new Event.BatchEnded(
+                        at, e.count("play"), e.count("number"), e.texts("hosts"), e.seconds("took"), e.bool("well"));
             case "host_done" -> new Event.HostDone(at, e.count("play"), e.text("host"));
             case "task_started" -> new Event.TaskStarted(at, e.place());
             case "says" -> new Event.Progress(at, e.place(), e.text("text"));
-            case "message" ->
-                    new Event.Message(at, e.place(), e.text("text"), e.count("verbosity"));
+            case "message" -> new Event.Message(at, e.place(), e.text("text"), e.count("verbosity"));
             case "change_started" ->
-                    new Event.ChangeStarted(
-                            at,
-                            e.place(),
-                            e.text("on"),
-                            e.text("module"),
-                            e.optionalText("user"),
-                            e.acts("acts"),
-                            e.undo("undo"));
+                new Event.ChangeStarted(
+                        at,
+                        e.place(),
+                        e.text("on"),
+                        e.text("module"),
+                        e.optionalText("user"),
+                        e.acts("acts"),
+                        e.undo("undo"));
             case "guarded" -> new Event.GuardAsked(at, e.place(), e.act("act"), e.verdict());
             case "act_started" ->
-                    new Event.ActStarted(
-                            at, e.place(), e.count("number"), e.act("act"), e.bool("remedy"));
+                new Event.ActStarted(at, e.place(), e.count("number"), e.act("act"), e.bool("remedy"));
             case "act_ended" ->
-                    new Event.ActEnded(
-                            at,
-                            e.place(),
-                            e.count("number"),
-                            e.act("act"),
-                            e.bool("remedy"),
-                            e.seconds("took"),
-                            e.receipt());
+                new Event.ActEnded(
+                        at,
+                        e.place(),
+                        e.count("number"),
+                        e.act("act"),
+                        e.bool("remedy"),
+                        e.seconds("took"),
+                        e.receipt());
             case "act_refused" -> new Event.ActRefused(at, e.place(), e.count("number"));
-            case "result" ->
-                    new Event.ResultKnown(at, e.place(), e.fields("result"), e.fields("facts"));
+            case "result" -> new Event.ResultKnown(at, e.place(), e.fields("result"), e.fields("facts"));
             case "task_ended" ->
-                    new Event.TaskEnded(
-                            at,
-                            e.place(),
-                            e.enumValue("end", TaskEnd.class),
-                            e.text("note"),
-                            e.seconds("took"));
+                new Event.TaskEnded(
+                        at, e.place(), e.enumValue("end", TaskEnd.class), e.text("note"), e.seconds("took"));
             case "task_failed" -> new Event.TaskFailed(at, e.place(), e.failure("failure"));
             case "undo_started" -> new Event.UndoStarted(at, e.text("host"), e.count("acts"));
             case "undo_step" -> new Event.UndoStepStarted(at, e.place(), e.step("step"));
             case "undo_ended" ->
-                    new Event.UndoEnded(
-                            at,
-                            e.text("host"),
-                            e.optionalFailure("failure"),
-                            e.texts("left"),
-                            e.bool("partly"),
-                            e.seconds("took"));
+                new Event.UndoEnded(
+                        at,
+                        e.text("host"),
+                        e.optionalFailure("failure"),
+                        e.texts("left"),
+                        e.bool("partly"),
+                        e.seconds("took"));
             case "rollback_changed" -> new Event.RollbackChanged(at, e.rollback("rollback"));
             case "soaking" -> new Event.SoakStarted(at, e.count("play"), e.seconds("time"));
             case "cleared" -> new Event.LeftoversStopped(at, e.text("host"), e.texts("ended"));
             case "stopping" -> new Event.StopRequested(at);
             case "host_lost" -> new Event.HostLost(at, e.text("host"), e.failure("failure"));
             case "sample" -> new Event.Sampled(at, e.text("name"), e.fields("figures"));
-            case "beside_ended" ->
-                    new Event.BackgroundEnded(
-                            at, e.text("name"), e.fields("saw"), e.texts("summary"));
+            case "beside_ended" -> new Event.BackgroundEnded(at, e.text("name"), e.fields("saw"), e.texts("summary"));
             case "journal_broken" -> new Event.JournalBroken(at, e.text("why"));
             case "run_ended" ->
-                    new Event.RunEnded(
-                            at,
-                            e.text("run"),
-                            e.hosts("hosts"),
-                            e.optionalFailure("failure"),
-                            e.commands("next"),
-                            e.seconds("took"));
+                new Event.RunEnded(
+                        at,
+                        e.text("run"),
+                        e.hosts("hosts"),
+                        e.optionalFailure("failure"),
+                        e.commands("next"),
+                        e.seconds("took"));
             default -> throw new IllegalArgumentException("unknown event: " + name);
         };
     }

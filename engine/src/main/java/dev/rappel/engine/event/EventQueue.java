@@ -20,14 +20,13 @@ final class EventQueue {
     private final AtomicLong delivered = new AtomicLong();
 
     /** At most one thread, which exits when idle. */
-    private final Executor executor =
-            new ThreadPoolExecutor(
-                    0,
-                    1,
-                    1,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    Thread.ofPlatform().daemon().name("telling").factory());
+    private final Executor executor = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("telling").factory());
 
     EventQueue(EventListener listener) {
         this.listener = listener;

@@ -45,14 +45,13 @@ final class FirstJournalFormat {
             return List.of();
         }
         FirstJournalFormat reader = new FirstJournalFormat(first.text("run"), first.plan("plan"));
-        reader.events.add(
-                new Event.RunStarted(
-                        first.at(),
-                        first.text("run"),
-                        reader.plan,
-                        file.toString(),
-                        first.text("by"),
-                        first.number("process")));
+        reader.events.add(new Event.RunStarted(
+                first.at(),
+                first.text("run"),
+                reader.plan,
+                file.toString(),
+                first.text("by"),
+                first.number("process")));
         lines.stream().skip(1).map(EventFieldReader::new).forEach(reader::line);
         return reader.events;
     }
@@ -60,108 +59,77 @@ final class FirstJournalFormat {
     private void line(EventFieldReader line) {
         Instant at = line.at();
         switch (line.text("kind")) {
-            case "cleared" ->
-                    add(new Event.LeftoversStopped(at, line.text("on"), line.texts("ended")));
+            case "cleared" -> add(new Event.LeftoversStopped(at, line.text("on"), line.texts("ended")));
             case "play" -> {
                 play = line.count("play");
                 PlayPlan one = plan.plays().get(play);
                 add(new Event.PlayStarted(at, play, one.title(), one.hosts(), one.rolls()));
             }
             case "order" ->
-                    add(
-                            new Event.OrderDecided(
-                                    at,
-                                    play,
-                                    Optional.empty(),
-                                    line.texts("hosts"),
-                                    line.texts("last")));
+                add(new Event.OrderDecided(at, play, Optional.empty(), line.texts("hosts"), line.texts("last")));
             case "confirm" -> add(new Event.BatchConfirmed(at, play, List.of(), line.bool("yes")));
             case "batch" -> {
                 line.texts("hosts").forEach(host -> idleSince.put(host, at));
-                add(
-                        new Event.BatchStarted(
-                                at,
-                                play,
-                                Optional.empty(),
-                                line.count("batch"),
-                                line.texts("hosts")));
+                add(new Event.BatchStarted(at, play, Optional.empty(), line.count("batch"), line.texts("hosts")));
             }
             case "batch_ended" -> batchEnded(at, line);
             case "change" -> {
                 changes.put(place(line), line.acts("acts"));
-                add(
-                        new Event.ChangeStarted(
-                                at,
-                                place(line),
-                                line.text("on"),
-                                line.text("module"),
-                                line.optionalText("become"),
-                                line.acts("acts"),
-                                line.undo("undo")));
+                add(new Event.ChangeStarted(
+                        at,
+                        place(line),
+                        line.text("on"),
+                        line.text("module"),
+                        line.optionalText("become"),
+                        line.acts("acts"),
+                        line.undo("undo")));
             }
             case "begin" -> {
                 actStarts.put(line.text("host"), at);
-                add(
-                        new Event.ActStarted(
-                                at,
-                                place(line),
-                                line.count("act"),
-                                act(line),
-                                line.optionalText("remedy").isPresent()));
+                add(new Event.ActStarted(
+                        at,
+                        place(line),
+                        line.count("act"),
+                        act(line),
+                        line.optionalText("remedy").isPresent()));
             }
             case "done" ->
-                    add(
-                            new Event.ActEnded(
-                                    at,
-                                    place(line),
-                                    line.count("act"),
-                                    act(line),
-                                    line.optionalText("remedy").isPresent(),
-                                    since(actStarts, line)));
+                add(new Event.ActEnded(
+                        at,
+                        place(line),
+                        line.count("act"),
+                        act(line),
+                        line.optionalText("remedy").isPresent(),
+                        since(actStarts, line)));
             case "refused" -> add(new Event.ActRefused(at, place(line), line.count("act")));
             case "guard" -> {
                 Act about = Act.quiet(Act.Kind.INTERRUPT, line.text("act"), "");
                 add(new Event.GuardAsked(at, place(line), about, line.verdict()));
             }
-            case "result" ->
-                    add(
-                            new Event.ResultKnown(
-                                    at, place(line), line.fields("result"), line.fields("facts")));
+            case "result" -> add(new Event.ResultKnown(at, place(line), line.fields("result"), line.fields("facts")));
             case "failed" -> add(new Event.TaskFailed(at, place(line), failure("FAILED", line)));
             case "ended" ->
-                    add(
-                            new Event.TaskEnded(
-                                    at,
-                                    place(line),
-                                    line.enumValue("end", TaskEnd.class),
-                                    "",
-                                    since(idleSince, line)));
+                add(new Event.TaskEnded(
+                        at, place(line), line.enumValue("end", TaskEnd.class), "", since(idleSince, line)));
             case "undo" -> {
                 idleSince.put(line.text("host"), at);
                 add(new Event.UndoStarted(at, line.text("host"), line.count("acts")));
             }
             case "undo_step" -> add(new Event.UndoStepStarted(at, place(line), line.step("step")));
             case "undone" ->
-                    add(
-                            new Event.UndoEnded(
-                                    at,
-                                    line.text("host"),
-                                    line.bool("well")
-                                            ? Optional.empty()
-                                            : Optional.of(
-                                                    Failure.of(
-                                                            Failure.Kind.STUCK, line.text("why"))),
-                                    List.of(),
-                                    false,
-                                    since(idleSince, line)));
-            case "beside" ->
-                    add(
-                            new Event.BackgroundEnded(
-                                    at, line.text("name"), line.fields("saw"), List.of()));
+                add(new Event.UndoEnded(
+                        at,
+                        line.text("host"),
+                        line.bool("well")
+                                ? Optional.empty()
+                                : Optional.of(Failure.of(Failure.Kind.STUCK, line.text("why"))),
+                        List.of(),
+                        false,
+                        since(idleSince, line)));
+            case "beside" -> add(new Event.BackgroundEnded(at, line.text("name"), line.fields("saw"), List.of()));
             case "unwritten" -> add(new Event.JournalBroken(at, line.text("why")));
             case "end" -> ended(at, line);
-            default ->
-                    throw new IllegalArgumentException("unknown entry kind: " + line.text("kind"));
+            default -> throw new IllegalArgumentException("unknown entry kind: " + line.text("kind"));
         }
     }
 
@@ -186,17 +154,12 @@ final class FirstJournalFormat {
 
     private void ended(Instant at, EventFieldReader line) {
         List<HostSummary> hosts = new ArrayList<>();
-        line.node()
-                .path("hosts")
-                .properties()
-                .forEach(host -> {
-                    HostStatus status = HostStatus.valueOf(host.getValue().asText());
-                    hosts.add(new HostSummary(host.getKey(), status, 0, 0, 0));
-                });
+        line.node().path("hosts").properties().forEach(host -> {
+            HostStatus status = HostStatus.valueOf(host.getValue().asText());
+            hosts.add(new HostSummary(host.getKey(), status, 0, 0, 0));
+        });
         Optional<Failure> failure =
-                line.bool("well")
-                        ? Optional.empty()
-                        : Optional.of(failure(line.text("failure"), line));
+                line.bool("well") ? Optional.empty() : Optional.of(failure(line.text("failure"), line));
         add(new Event.RunEnded(at, run, hosts, failure, List.of(), Duration.ZERO));
     }
 

@@ -46,18 +46,14 @@ public final class Journal implements AutoCloseable {
      */
     public static Journal create(Path file, KnownSecrets secrets) throws Failure {
         try {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.write(reserveFile(file), new byte[RESERVED_BYTES]);
             // Not a FileChannel: interrupting one thread would close it for all.
             return new Journal(file, new FileOutputStream(file.toFile(), true), secrets);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot write a journal to " + file)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help(
-                            "a run cannot be rolled back without a journal; check free space and permissions")
+                    .help("a run cannot be rolled back without a journal; check free space and permissions")
                     .cause(e);
         }
     }

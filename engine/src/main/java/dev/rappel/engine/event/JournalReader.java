@@ -65,7 +65,9 @@ public final class JournalReader {
         try {
             text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw unreadable().why(e.getClass().getSimpleName() + " " + e.getMessage()).cause(e);
+            throw unreadable()
+                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                    .cause(e);
         }
         List<JsonNode> lines = new ArrayList<>();
         int start = 0;

@@ -10,8 +10,7 @@ import java.util.List;
  * @param arguments the arguments of {@code rappel}, with secrets masked
  * @param inputs the placeholders among them, which the operator has to replace
  */
-public record NextCommand(
-        Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs) {
+public record NextCommand(Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs) {
     public NextCommand {
         arguments = List.copyOf(arguments);
         inputs = List.copyOf(inputs);

@@ -51,9 +51,7 @@ public final class NextCommands {
 
     private NextCommand resume(String run) {
         List<String> arguments = new ArrayList<>(List.of("resume", run));
-        request.extra().stream()
-                .filter(this::hasSecret)
-                .forEach(extra -> arguments.addAll(List.of("-e", extra)));
+        request.extra().stream().filter(this::hasSecret).forEach(extra -> arguments.addAll(List.of("-e", extra)));
         return command(NextCommand.Purpose.RESUME, arguments, List.of());
     }
 
@@ -69,23 +67,17 @@ public final class NextCommands {
             }
             variables.add(rollback.hostsVariable().get() + "=" + String.join(",", changingHosts));
         }
-        List<String> extra =
-                Stream.concat(
-                                request.extra().stream()
-                                        .filter(given ->
-                                                rollback.dropped().stream()
-                                                        .noneMatch(name -> setsOnly(given, name))),
-                                variables.stream())
-                        .toList();
+        List<String> extra = Stream.concat(
+                        request.extra().stream()
+                                .filter(given -> rollback.dropped().stream().noneMatch(name -> setsOnly(given, name))),
+                        variables.stream())
+                .toList();
         List<String> playbooks =
-                rollback.playbook()
-                        .map(name -> List.of(besidePlaybook(name)))
-                        .orElseGet(this::playbooks);
-        return Optional.of(
-                command(
-                        NextCommand.Purpose.ROLLBACK,
-                        arguments("run", playbooks, extra, rollback.playbook().isEmpty()),
-                        rollback.inputs()));
+                rollback.playbook().map(name -> List.of(besidePlaybook(name))).orElseGet(this::playbooks);
+        return Optional.of(command(
+                NextCommand.Purpose.ROLLBACK,
+                arguments("run", playbooks, extra, rollback.playbook().isEmpty()),
+                rollback.inputs()));
     }
 
     /** An argument that sets other variables too must be kept; later ones override it. */
@@ -93,24 +85,20 @@ public final class NextCommands {
         return extra.startsWith(name + "=") && extra.indexOf('=', name.length() + 1) < 0;
     }
 
-    private List<String> arguments(
-            String verb, List<String> playbooks, List<String> extra, boolean withTags) {
-        PlanRequest next =
-                new PlanRequest(
-                        playbooks,
-                        request.inventories().stream().map(this::locate).toList(),
-                        request.limit(),
-                        extra,
-                        withTags ? request.tags() : List.of(),
-                        withTags ? request.skipTags() : List.of(),
-                        request.become());
+    private List<String> arguments(String verb, List<String> playbooks, List<String> extra, boolean withTags) {
+        PlanRequest next = new PlanRequest(
+                playbooks,
+                request.inventories().stream().map(this::locate).toList(),
+                request.limit(),
+                extra,
+                withTags ? request.tags() : List.of(),
+                withTags ? request.skipTags() : List.of(),
+                request.become());
         return Stream.concat(Stream.of(verb), next.arguments().stream()).toList();
     }
 
     private NextCommand command(
-            NextCommand.Purpose purpose,
-            List<String> arguments,
-            List<RollbackRecipe.Input> inputs) {
+            NextCommand.Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs) {
         List<RollbackRecipe.Input> all = new ArrayList<>(inputs);
         if (arguments.stream().anyMatch(this::hasSecret)) {
             all.add(SECRET);
@@ -142,7 +130,8 @@ public final class NextCommands {
      */
     private String locate(String given) {
         Path path = Path.of(given).normalize();
-        if (files.stream().anyMatch(file -> file.startsWith(path.toAbsolutePath().normalize()))) {
+        if (files.stream()
+                .anyMatch(file -> file.startsWith(path.toAbsolutePath().normalize()))) {
             return given;
         }
         return files.stream()

@@ -22,8 +22,7 @@ import java.util.Optional;
  * @param events all events, in order
  */
 public record RecordedRun(Event.RunStarted start, List<Event> events) {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
     public RecordedRun {
         events = List.copyOf(events);
@@ -53,9 +52,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
      */
     public static Optional<RecordedRun> read(Path journal) throws Failure {
         List<Event> events = JournalReader.read(journal);
-        return events.isEmpty()
-                        || !(events.getFirst() instanceof Event.RunStarted start)
-                        || isRefused(events)
+        return events.isEmpty() || !(events.getFirst() instanceof Event.RunStarted start) || isRefused(events)
                 ? Optional.empty()
                 : Optional.of(new RecordedRun(start, events));
     }
@@ -64,8 +61,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return events.size() == 2
                 && events.getLast() instanceof Event.RunEnded ended
                 && ended.failure()
-                        .filter(f ->
-                                f.kind() == Failure.Kind.REFUSED || f.kind() == Failure.Kind.STALE)
+                        .filter(f -> f.kind() == Failure.Kind.REFUSED || f.kind() == Failure.Kind.STALE)
                         .isPresent();
     }
 
@@ -118,8 +114,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         // The journal's secrets are masked already.
         return isDone() || state() instanceof State.Running
                 ? List.of()
-                : new NextCommands(plan(), new KnownSecrets())
-                        .afterStop(name(), RunState.after(events));
+                : new NextCommands(plan(), new KnownSecrets()).afterStop(name(), RunState.after(events));
     }
 
     /** Returns the state for resuming this run: its finished changes and current phase. */
@@ -132,13 +127,10 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
      * the run may have done that itself, as a restore does.
      */
     public List<String> replacements(Plan now) {
-        boolean irreversible =
-                events.stream()
-                        .anyMatch(event ->
-                                event instanceof Event.ChangeStarted change
-                                        && change.undo() instanceof Undo.Impossible
-                                        && change.acts().stream()
-                                                .anyMatch(act -> act.kind().changes()));
+        boolean irreversible = events.stream()
+                .anyMatch(event -> event instanceof Event.ChangeStarted change
+                        && change.undo() instanceof Undo.Impossible
+                        && change.acts().stream().anyMatch(act -> act.kind().changes()));
         return irreversible ? List.of() : plan().replacements(now.identities());
     }
 
@@ -189,16 +181,14 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
         List<String> unfinished = unfinished();
         return Failure.of(Failure.Kind.INTERRUPTED, "the run was interrupted")
-                .why(
-                        (events.stream().anyMatch(Event.StopRequested.class::isInstance)
-                                        ? "it was killed while stopping; last event at "
-                                        : "it was killed, or its machine went down; last event at ")
-                                + time(last(), zone))
+                .why((events.stream().anyMatch(Event.StopRequested.class::isInstance)
+                                ? "it was killed while stopping; last event at "
+                                : "it was killed, or its machine went down; last event at ")
+                        + time(last(), zone))
                 .help(
                         unfinished.isEmpty()
                                 ? ""
-                                : "started, and possibly not finished:\n  "
-                                        + String.join("\n  ", unfinished));
+                                : "started, and possibly not finished:\n  " + String.join("\n  ", unfinished));
     }
 
     /**

@@ -42,16 +42,12 @@ final class ResumeStateReader {
     private void apply(Event event) {
         switch (event) {
             case Event.ActStarted started
-                    when started.act().kind().changes() && !started.remedy() ->
-                    start(started.place(), started.act());
-            case Event.ActEnded end when end.act().kind().changes() && !end.remedy() -> {
+            when started.act().kind().changes() && !started.remedy() -> start(started.place(), started.act());
+            case Event.ActEnded end
+            when end.act().kind().changes() && !end.remedy() -> {
                 ended.computeIfAbsent(end.place(), _ -> new ArrayList<>()).add(end.act());
                 end.receipt()
-                        .ifPresent(receipt ->
-                                finish(
-                                        end.place(),
-                                        Optional.of(receipt.arguments()),
-                                        receipt.done()));
+                        .ifPresent(receipt -> finish(end.place(), Optional.of(receipt.arguments()), receipt.done()));
             }
             case Event.ResultKnown known -> {
                 // Older journals have no receipts; a module's result contains what its acts
@@ -63,45 +59,30 @@ final class ResumeStateReader {
             }
             // Later changes were made on top of what is rolled back, so they are needed again too.
             case Event.UndoStepStarted undo ->
-                    finished.removeIf(change ->
-                            change.host().equals(undo.place().host())
-                                    && change.play() == undo.place().play()
-                                    && compare(change, undo.place()) >= 0);
+                finished.removeIf(change -> change.host().equals(undo.place().host())
+                        && change.play() == undo.place().play()
+                        && compare(change, undo.place()) >= 0);
             default -> {}
         }
     }
 
     private void start(Event.TaskPlace place, Act act) {
-        finished.removeIf(change ->
-                change.host().equals(place.host())
-                        && compare(change, place) == 0
-                        && change.title().equals(place.title()));
+        finished.removeIf(change -> change.host().equals(place.host())
+                && compare(change, place) == 0
+                && change.title().equals(place.title()));
         finished.replaceAll(change ->
-                change.host().equals(place.host()) && compare(change, place) < 0
-                        ? change.followedBy(act)
-                        : change);
+                change.host().equals(place.host()) && compare(change, place) < 0 ? change.followedBy(act) : change);
     }
 
     private void finish(Event.TaskPlace place, Optional<String> arguments, Value.MapValue done) {
         List<Act> acts = Objects.requireNonNull(ended.remove(place));
-        finished.add(
-                new FinishedChange(
-                        place.host(),
-                        place.play(),
-                        place.task(),
-                        place.turn(),
-                        place.title(),
-                        arguments,
-                        acts,
-                        done,
-                        false));
+        finished.add(new FinishedChange(
+                place.host(), place.play(), place.task(), place.turn(), place.title(), arguments, acts, done, false));
     }
 
     private void record(Event.TaskPlace place, Value.MapValue result) {
         String module = plan.plays().get(place.play()).tasks().get(place.task()).module();
-        results.add(
-                new ResumeState.TaskResult(
-                        place.host(), place.play(), place.task(), module, result));
+        results.add(new ResumeState.TaskResult(place.host(), place.play(), place.task(), module, result));
     }
 
     /** Compares by execution order within the playbook. */

@@ -87,11 +87,10 @@ public final class RunState {
                 changingHosts.clear();
                 started.hosts().forEach(this::enterPlay);
             }
-            case Event.ActStarted started
-                    when started.act().kind().changes() && !started.remedy() ->
-                    start(started);
+            case Event.ActStarted started when started.act().kind().changes() && !started.remedy() -> start(started);
             case Event.RollbackChanged changed -> rollback = changed.rollback();
-            case Event.ChangeStarted started -> changingHosts.add(started.place().host());
+            case Event.ChangeStarted started ->
+                changingHosts.add(started.place().host());
             case Event.ActRefused refused -> refuse(refused);
             case Event.TaskEnded ended -> end(ended.place(), ended.end());
             case Event.HostDone done -> {
@@ -103,12 +102,10 @@ public final class RunState {
                 HostState host = of(started.host());
                 host.finished.putAll(host.open);
                 host.open = host.finished;
-                host.open
-                        .keySet()
-                        .forEach(place -> {
-                            host.changed.remove(task(place));
-                            host.reached.remove(task(place));
-                        });
+                host.open.keySet().forEach(place -> {
+                    host.changed.remove(task(place));
+                    host.reached.remove(task(place));
+                });
                 host.finished = new LinkedHashMap<>();
             }
             case Event.HostLost lost -> of(lost.host()).status = HostStatus.UNREACHABLE;
@@ -117,8 +114,7 @@ public final class RunState {
                 host.open.clear();
                 host.status = undone(ended, host.status);
             }
-            case Event.RunEnded ended ->
-                    ended.hosts().forEach(host -> of(host.host()).status = host.standing());
+            case Event.RunEnded ended -> ended.hosts().forEach(host -> of(host.host()).status = host.standing());
             default -> {}
         }
     }
@@ -136,9 +132,7 @@ public final class RunState {
         host.acts++;
         host.changed.add(task(started.place()));
         host.status = HostStatus.PARTLY;
-        host.open
-                .computeIfAbsent(started.place(), _ -> new TreeMap<>())
-                .put(started.number(), started.act());
+        host.open.computeIfAbsent(started.place(), _ -> new TreeMap<>()).put(started.number(), started.act());
     }
 
     private void refuse(Event.ActRefused refused) {
@@ -174,9 +168,7 @@ public final class RunState {
             return ended.partly() ? HostStatus.PARTLY : HostStatus.PUT_BACK;
         }
         boolean unreachable = ended.stuck().get().kind() == Failure.Kind.UNREACHABLE;
-        return unreachable && before == HostStatus.UNREACHABLE
-                ? HostStatus.UNREACHABLE
-                : HostStatus.STUCK;
+        return unreachable && before == HostStatus.UNREACHABLE ? HostStatus.UNREACHABLE : HostStatus.STUCK;
     }
 
     /** The plan of a run that has started. */
@@ -187,14 +179,12 @@ public final class RunState {
     /** Every host with its state, in the plan's order. */
     public synchronized List<HostSummary> hosts() {
         List<HostSummary> all = new ArrayList<>();
-        hosts.forEach((name, host) ->
-                all.add(
-                        new HostSummary(
-                                name,
-                                host.status,
-                                host.count(TaskEnd.CHANGED),
-                                host.count(TaskEnd.SAME),
-                                host.count(TaskEnd.SKIPPED))));
+        hosts.forEach((name, host) -> all.add(new HostSummary(
+                name,
+                host.status,
+                host.count(TaskEnd.CHANGED),
+                host.count(TaskEnd.SAME),
+                host.count(TaskEnd.SKIPPED))));
         return all;
     }
 
@@ -229,12 +219,11 @@ public final class RunState {
     /** Returns a line for each change that is started but neither finished nor rolled back. */
     public synchronized List<String> unfinished() {
         List<String> lines = new ArrayList<>();
-        hosts.forEach((name, host) ->
-                host.open.forEach((place, acts) -> {
-                    if (!acts.isEmpty()) {
-                        lines.add(name + "  " + line(place.title(), List.copyOf(acts.values())));
-                    }
-                }));
+        hosts.forEach((name, host) -> host.open.forEach((place, acts) -> {
+            if (!acts.isEmpty()) {
+                lines.add(name + "  " + line(place.title(), List.copyOf(acts.values())));
+            }
+        }));
         return lines;
     }
 
@@ -246,15 +235,15 @@ public final class RunState {
             for (TaskPlan task : play.tasks()) {
                 for (TaskPlan.HostOutlook outlook : task.outlooks()) {
                     HostState host = of(outlook.host());
-                    List<Followed> changed =
-                            task.follows().stream().filter(host.changed::contains).toList();
+                    List<Followed> changed = task.follows().stream()
+                            .filter(host.changed::contains)
+                            .toList();
                     Followed own = new Followed(play.number(), task.number());
                     if (!changed.isEmpty()
-                            && host.reached.getOrDefault(own, 0) < outlook.turns().size()) {
+                            && host.reached.getOrDefault(own, 0)
+                                    < outlook.turns().size()) {
                         lines.add(outlook.host() + "  \"" + task.title() + "\"");
-                        changed.forEach(one ->
-                                changes.add(
-                                        new EarlierChange(outlook.host(), one.play(), one.task())));
+                        changed.forEach(one -> changes.add(new EarlierChange(outlook.host(), one.play(), one.task())));
                     }
                 }
             }
@@ -268,9 +257,6 @@ public final class RunState {
 
     /** Formats a task and its started acts as one line. */
     public static String line(String title, List<Act> started) {
-        return started.stream()
-                .map(Act::line)
-                .distinct()
-                .collect(Collectors.joining("; ", "\"" + title + "\": ", ""));
+        return started.stream().map(Act::line).distinct().collect(Collectors.joining("; ", "\"" + title + "\": ", ""));
     }
 }

@@ -28,22 +28,15 @@ final class AstWalker {
             case LIST -> node.list().elements();
             case MAP -> {
                 var all = new java.util.ArrayList<CelExpr>();
-                node.map()
-                        .entries()
-                        .forEach(e -> {
-                            all.add(e.key());
-                            all.add(e.value());
-                        });
+                node.map().entries().forEach(e -> {
+                    all.add(e.key());
+                    all.add(e.value());
+                });
                 yield all;
             }
             case COMPREHENSION -> {
                 CelExpr.CelComprehension loop = node.comprehension();
-                yield List.of(
-                        loop.iterRange(),
-                        loop.accuInit(),
-                        loop.loopCondition(),
-                        loop.loopStep(),
-                        loop.result());
+                yield List.of(loop.iterRange(), loop.accuInit(), loop.loopCondition(), loop.loopStep(), loop.result());
             }
             case STRUCT, IDENT, CONSTANT, NOT_SET -> List.of();
         };
@@ -63,10 +56,10 @@ final class AstWalker {
         return switch (node.exprKind().getKind()) {
             case IDENT -> Optional.of(node.ident().name());
             case SELECT ->
-                    node.select().testOnly()
-                            ? Optional.empty()
-                            : path(node.select().operand())
-                                    .map(p -> p + "." + node.select().field());
+                node.select().testOnly()
+                        ? Optional.empty()
+                        : path(node.select().operand())
+                                .map(p -> p + "." + node.select().field());
             default -> Optional.empty();
         };
     }

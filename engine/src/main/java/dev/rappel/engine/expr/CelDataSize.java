@@ -9,8 +9,7 @@ import java.util.Optional;
 
 /** A data size in CEL, compared by its {@code bytes} field. */
 @Immutable
-final class CelDataSize extends StructValue<String, CelDataSize>
-        implements Comparable<CelDataSize> {
+final class CelDataSize extends StructValue<String, CelDataSize> implements Comparable<CelDataSize> {
     static final StructTypeReference TYPE = StructTypeReference.create("@size");
 
     @SuppressWarnings("Immutable") // a record of a number and a string
@@ -42,11 +41,10 @@ final class CelDataSize extends StructValue<String, CelDataSize>
     @Override
     public Object select(String field) {
         return find(field)
-                .orElseThrow(() ->
-                        new EvaluationError(
-                                ExpressionErrorCode.NOT_THERE,
-                                "a size has no field `" + field + "`",
-                                "its only field is `bytes`"));
+                .orElseThrow(() -> new EvaluationError(
+                        ExpressionErrorCode.NOT_THERE,
+                        "a size has no field `" + field + "`",
+                        "its only field is `bytes`"));
     }
 
     @Override

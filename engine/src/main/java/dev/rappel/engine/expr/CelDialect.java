@@ -38,27 +38,22 @@ final class CelDialect {
     /** The maximum number of comprehension iterations per evaluation, including nested ones. */
     static final int MAX_STEPS = 100_000;
 
-    private static final ImmutableMap<String, CelType> OWN_TYPES =
-            ImmutableMap.of(
+    private static final ImmutableMap<String, CelType> OWN_TYPES = ImmutableMap.of(
+            CelVersion.TYPE.name(),
+            StructType.create(
                     CelVersion.TYPE.name(),
-                    StructType.create(
-                            CelVersion.TYPE.name(),
-                            ImmutableSet.of("major", "minor", "patch"),
-                            _ -> Optional.of(SimpleType.INT)),
-                    CelDataSize.TYPE.name(),
-                    StructType.create(
-                            CelDataSize.TYPE.name(),
-                            ImmutableSet.of("bytes"),
-                            _ -> Optional.of(SimpleType.INT)));
+                    ImmutableSet.of("major", "minor", "patch"),
+                    _ -> Optional.of(SimpleType.INT)),
+            CelDataSize.TYPE.name(),
+            StructType.create(CelDataSize.TYPE.name(), ImmutableSet.of("bytes"), _ -> Optional.of(SimpleType.INT)));
 
-    private static final CelOptions OPTIONS =
-            CelOptions.current()
-                    .enableHeterogeneousNumericComparisons(true)
-                    .maxExpressionCodePointSize(MAX_LENGTH)
-                    .maxParseRecursionDepth(100)
-                    .comprehensionMaxIterations(MAX_STEPS)
-                    .maxRegexProgramSize(10_000)
-                    .build();
+    private static final CelOptions OPTIONS = CelOptions.current()
+            .enableHeterogeneousNumericComparisons(true)
+            .maxExpressionCodePointSize(MAX_LENGTH)
+            .maxParseRecursionDepth(100)
+            .comprehensionMaxIterations(MAX_STEPS)
+            .maxRegexProgramSize(10_000)
+            .build();
 
     private final CelCompiler baseCompiler;
     private final CelRuntime runtime;
@@ -87,18 +82,13 @@ final class CelDialect {
      * @param names the type of each referenced variable
      * @param structs the struct types that those types refer to, by name
      */
-    CelValidationResult check(
-            CelAbstractSyntaxTree parsed,
-            Map<String, CelType> names,
-            Map<String, CelType> structs) {
+    CelValidationResult check(CelAbstractSyntaxTree parsed, Map<String, CelType> names, Map<String, CelType> structs) {
         var builder = baseCompiler.toCompilerBuilder();
         if (!structs.isEmpty()) {
-            builder.setTypeProvider(
-                    new Types(
-                            ImmutableMap.<String, CelType>builder()
-                                    .putAll(OWN_TYPES)
-                                    .putAll(structs)
-                                    .buildOrThrow()));
+            builder.setTypeProvider(new Types(ImmutableMap.<String, CelType>builder()
+                    .putAll(OWN_TYPES)
+                    .putAll(structs)
+                    .buildOrThrow()));
         }
         names.forEach(builder::addVar);
         return builder.build().check(parsed);
@@ -125,33 +115,28 @@ final class CelDialect {
                 .build();
     }
 
-    private static CelFunctionDecl global(
-            String name, String id, CelType result, CelType... arguments) {
-        return CelFunctionDecl.newFunctionDeclaration(
-                name, CelOverloadDecl.newGlobalOverload(id, result, arguments));
+    private static CelFunctionDecl global(String name, String id, CelType result, CelType... arguments) {
+        return CelFunctionDecl.newFunctionDeclaration(name, CelOverloadDecl.newGlobalOverload(id, result, arguments));
     }
 
     private static CelFunctionDecl comparison(String operator, String id) {
         return CelFunctionDecl.newFunctionDeclaration(
                 operator,
-                CelOverloadDecl.newGlobalOverload(
-                        id + "_version", SimpleType.BOOL, CelVersion.TYPE, CelVersion.TYPE),
-                CelOverloadDecl.newGlobalOverload(
-                        id + "_size", SimpleType.BOOL, CelDataSize.TYPE, CelDataSize.TYPE));
+                CelOverloadDecl.newGlobalOverload(id + "_version", SimpleType.BOOL, CelVersion.TYPE, CelVersion.TYPE),
+                CelOverloadDecl.newGlobalOverload(id + "_size", SimpleType.BOOL, CelDataSize.TYPE, CelDataSize.TYPE));
     }
 
     private static CelRuntime runtime() {
         return CelRuntimeFactory.plannerRuntimeBuilder()
                 .setOptions(OPTIONS)
                 .setTypeProvider(new Types(OWN_TYPES))
-                .setStandardFunctions(
-                        CelStandardFunctions.newBuilder()
-                                .excludeFunctions(
-                                        StandardFunction.EQUALS,
-                                        StandardFunction.NOT_EQUALS,
-                                        StandardFunction.IN,
-                                        StandardFunction.DURATION)
-                                .build())
+                .setStandardFunctions(CelStandardFunctions.newBuilder()
+                        .excludeFunctions(
+                                StandardFunction.EQUALS,
+                                StandardFunction.NOT_EQUALS,
+                                StandardFunction.IN,
+                                StandardFunction.DURATION)
+                        .build())
                 .addFunctionBindings(CelFunctions.all())
                 .build();
     }

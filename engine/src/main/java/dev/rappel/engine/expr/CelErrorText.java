@@ -24,14 +24,10 @@ final class CelErrorText {
     private static final Set<String> ORDERINGS = Set.of("_<_", "_<=_", "_>_", "_>=_");
 
     private static final Pattern OVERLOAD =
-            Pattern.compile(
-                    "found no matching overload for '([^']*)' applied to '([^']*)'.*",
-                    Pattern.DOTALL);
+            Pattern.compile("found no matching overload for '([^']*)' applied to '([^']*)'.*", Pattern.DOTALL);
     private static final Pattern FIELD = Pattern.compile("undefined field '([^']*)'");
-    private static final Pattern SELECTION =
-            Pattern.compile("type '([^']*)' does not support field selection");
-    private static final Pattern EXPECTED =
-            Pattern.compile("expected type '([^']*)' but found '([^']*)'");
+    private static final Pattern SELECTION = Pattern.compile("type '([^']*)' does not support field selection");
+    private static final Pattern EXPECTED = Pattern.compile("expected type '([^']*)' but found '([^']*)'");
     private static final Pattern RANGE =
             Pattern.compile("expression of type '([^']*)' cannot be range.*", Pattern.DOTALL);
 
@@ -40,11 +36,7 @@ final class CelErrorText {
     private final Map<Long, Integer> positions;
     private final Map<Long, CelExpr> nodes = new LinkedHashMap<>();
 
-    CelErrorText(
-            NameScope scope,
-            SubexpressionSpans layout,
-            Map<Long, Integer> positions,
-            CelExpr root) {
+    CelErrorText(NameScope scope, SubexpressionSpans layout, Map<Long, Integer> positions, CelExpr root) {
         this.scope = scope;
         this.layout = layout;
         this.positions = positions;
@@ -75,79 +67,56 @@ final class CelErrorText {
         Matcher selection = SELECTION.matcher(message);
         if (selection.matches()) {
             String type = CelTypeConverter.words(selection.group(1));
-            return Optional.of(
-                    Diagnostic.error(
-                                    ExpressionErrorCode.UNKNOWN_FIELD,
-                                    type + " has no fields",
-                                    span)
-                            .label("this is " + type));
+            return Optional.of(Diagnostic.error(ExpressionErrorCode.UNKNOWN_FIELD, type + " has no fields", span)
+                    .label("this is " + type));
         }
         Matcher expected = EXPECTED.matcher(message);
         if (expected.matches()) {
-            return Optional.of(
-                    Diagnostic.error(
-                            ExpressionErrorCode.WRONG_TYPES,
-                            CelTypeConverter.words(expected.group(2))
-                                    + " is used where "
-                                    + CelTypeConverter.words(expected.group(1))
-                                    + " is expected",
-                            span));
+            return Optional.of(Diagnostic.error(
+                    ExpressionErrorCode.WRONG_TYPES,
+                    CelTypeConverter.words(expected.group(2))
+                            + " is used where "
+                            + CelTypeConverter.words(expected.group(1))
+                            + " is expected",
+                    span));
         }
         Matcher range = RANGE.matcher(message);
         if (range.matches()) {
-            return Optional.of(
-                    Diagnostic.error(
-                                    ExpressionErrorCode.WRONG_TYPES,
-                                    "only a list or a mapping can be iterated over",
-                                    span)
-                            .label("this is " + CelTypeConverter.words(range.group(1))));
+            return Optional.of(Diagnostic.error(
+                            ExpressionErrorCode.WRONG_TYPES, "only a list or a mapping can be iterated over", span)
+                    .label("this is " + CelTypeConverter.words(range.group(1))));
         }
         if (message.startsWith("expression does not select a field")) {
-            return Optional.of(
-                    Diagnostic.error(
-                                    ExpressionErrorCode.WRONG_TYPES,
-                                    "`has` takes a field, such as `thing.field`; a"
-                                            + " declared name always exists",
-                                    span)
-                            .help("remove `has(…)`"));
+            return Optional.of(Diagnostic.error(
+                            ExpressionErrorCode.WRONG_TYPES,
+                            "`has` takes a field, such as `thing.field`; a" + " declared name always exists",
+                            span)
+                    .help("remove `has(…)`"));
         }
         return known
                 ? Optional.empty()
-                : Optional.of(
-                        Diagnostic.error(
-                                ExpressionErrorCode.WRONG_TYPES, "incompatible types", span));
+                : Optional.of(Diagnostic.error(ExpressionErrorCode.WRONG_TYPES, "incompatible types", span));
     }
 
-    private Diagnostic overload(
-            String function, String applied, Optional<CelExpr> node, SourceSpan span) {
+    private Diagnostic overload(String function, String applied, Optional<CelExpr> node, SourceSpan span) {
         List<String> types = types(applied);
         List<CelExpr> operands = node.map(CelErrorText::operands).orElse(List.of());
         String operator = function.replace("_", "");
-        Diagnostic error =
-                switch (function) {
-                    case "_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_" ->
-                            comparison(operator, types);
-                    case "_&&_", "_||_" ->
-                            error("`" + operator + "` needs a boolean on both sides");
-                    case "!_" -> error("`!` needs a boolean, but this is " + word(types, 0));
-                    case "_?_:_" ->
-                            types.isEmpty() || types.getFirst().equals("bool")
-                                    ? error("both branches of `? :` must have the same type")
-                                    : error("the condition before `?` must be a boolean");
-                    case "@in", "in" -> membership(types);
-                    case "_[_]" ->
-                            error(word(types, 0) + " cannot be indexed by " + words(types, 1));
-                    case "_+_", "_-_", "_*_", "_/_", "_%_" ->
-                            error(
-                                    "`"
-                                            + operator
-                                            + "` cannot be applied to "
-                                            + word(types, 0)
-                                            + " and "
-                                            + word(types, 1));
-                    case "-_" -> error("`-` cannot be applied to " + word(types, 0));
-                    default -> error("`" + function + "` cannot be applied to " + all(types));
-                };
+        Diagnostic error = switch (function) {
+            case "_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_" -> comparison(operator, types);
+            case "_&&_", "_||_" -> error("`" + operator + "` needs a boolean on both sides");
+            case "!_" -> error("`!` needs a boolean, but this is " + word(types, 0));
+            case "_?_:_" ->
+                types.isEmpty() || types.getFirst().equals("bool")
+                        ? error("both branches of `? :` must have the same type")
+                        : error("the condition before `?` must be a boolean");
+            case "@in", "in" -> membership(types);
+            case "_[_]" -> error(word(types, 0) + " cannot be indexed by " + words(types, 1));
+            case "_+_", "_-_", "_*_", "_/_", "_%_" ->
+                error("`" + operator + "` cannot be applied to " + word(types, 0) + " and " + word(types, 1));
+            case "-_" -> error("`-` cannot be applied to " + word(types, 0));
+            default -> error("`" + function + "` cannot be applied to " + all(types));
+        };
         Diagnostic placed = error.at(span);
         return help(function, types, operands).map(placed::help).orElse(placed);
     }
@@ -160,9 +129,7 @@ final class CelErrorText {
         // Only mappings with arbitrary keys are CEL maps; those with fixed fields are structs.
         return word(types, 1).equals("a mapping")
                 ? error("`in` cannot be used on a mapping with fixed fields")
-                : error(
-                        "`in` must be followed by a list or a mapping, but this is "
-                                + word(types, 1));
+                : error("`in` must be followed by a list or a mapping, but this is " + word(types, 1));
     }
 
     private static Diagnostic comparison(String operator, List<String> types) {
@@ -170,12 +137,7 @@ final class CelErrorText {
         return error(
                 same
                         ? "`" + operator + "` cannot be applied to " + word(types, 0)
-                        : "`"
-                                + operator
-                                + "` cannot compare "
-                                + word(types, 0)
-                                + " with "
-                                + word(types, 1));
+                        : "`" + operator + "` cannot compare " + word(types, 0) + " with " + word(types, 1));
     }
 
     private Optional<String> help(String function, List<String> types, List<CelExpr> operands) {
@@ -197,11 +159,8 @@ final class CelErrorText {
         }
         Optional<String> field = literal(operands.get(0));
         if (function.equals("@in") && field.isPresent() && word(types, 1).equals("a mapping")) {
-            return Optional.of(
-                    "write `has(%s.%s)`"
-                            .formatted(
-                                    layout.textOf(layout.range(operands.get(1), positions)),
-                                    field.get()));
+            return Optional.of("write `has(%s.%s)`"
+                    .formatted(layout.textOf(layout.range(operands.get(1), positions)), field.get()));
         }
         if (types.contains("null_type") || types.contains("null")) {
             return Optional.of("the value is never null: remove this comparison");
@@ -222,15 +181,14 @@ final class CelErrorText {
         CelExpr number = operands.get(1 - text);
         boolean fixed = AstWalker.constant(operands.get(text)).isPresent();
         if (fixed && other.equals("double") && AstWalker.constant(number).isEmpty()) {
-            return Optional.of(
-                    "quote the version where it is defined, then compare `version("
-                            + layout.textOf(layout.range(number, positions))
-                            + ")`");
+            return Optional.of("quote the version where it is defined, then compare `version("
+                    + layout.textOf(layout.range(number, positions))
+                    + ")`");
         }
         return fixed || !(other.equals("int") || other.equals("double"))
                 ? Optional.empty()
-                : Optional.of(
-                        "use `version(…)` on both sides to compare versions, or `int(…)` on the string to compare numbers");
+                : Optional.of("use `version(…)` on both sides to compare versions, or `int(…)` on the string to compare"
+                        + " numbers");
     }
 
     private static Optional<String> literal(CelExpr node) {
@@ -248,9 +206,7 @@ final class CelErrorText {
             return Optional.of(
                     literal.isPresent()
                             ? "write `version(" + written + ")`"
-                            : number
-                                    ? "write `version('" + written + "')`"
-                                    : "write `version(" + written + ")`");
+                            : number ? "write `version('" + written + "')`" : "write `version(" + written + ")`");
         }
         if (type.equals("@size")) {
             return Optional.of("write a size with its unit: `filesize('512MB')`");
@@ -284,35 +240,28 @@ final class CelErrorText {
 
     private Diagnostic field(String name, Optional<CelExpr> node, SourceSpan span) {
         Diagnostic error =
-                Diagnostic.error(
-                        ExpressionErrorCode.UNKNOWN_FIELD,
-                        "there is no field `" + name + "`",
-                        span);
-        List<String> known =
-                node.filter(n -> n.exprKind().getKind() == CelExpr.ExprKind.Kind.SELECT)
-                        .flatMap(n -> typeOf(n.select().operand()))
-                        .map(CelErrorText::fieldNames)
-                        .orElse(List.of());
+                Diagnostic.error(ExpressionErrorCode.UNKNOWN_FIELD, "there is no field `" + name + "`", span);
+        List<String> known = node.filter(n -> n.exprKind().getKind() == CelExpr.ExprKind.Kind.SELECT)
+                .flatMap(n -> typeOf(n.select().operand()))
+                .map(CelErrorText::fieldNames)
+                .orElse(List.of());
         if (known.isEmpty()) {
             return error;
         }
-        return error.help(
-                DidYouMean.closest(name, known)
-                        .map(m -> "did you mean `" + m + "`?")
-                        .orElse("available fields: `" + String.join("`, `", known) + "`"));
+        return error.help(DidYouMean.closest(name, known)
+                .map(m -> "did you mean `" + m + "`?")
+                .orElse("available fields: `" + String.join("`, `", known) + "`"));
     }
 
     /** Returns the declared type of a dotted path; empty for any other expression. */
     private Optional<ValueType> typeOf(CelExpr node) {
-        return AstWalker.path(node)
-                .flatMap(scope::resolve)
-                .flatMap(reached -> {
-                    Optional<ValueType> type = Optional.of(reached.declared().type());
-                    for (String field : reached.fields()) {
-                        type = type.flatMap(t -> step(t, field));
-                    }
-                    return type;
-                });
+        return AstWalker.path(node).flatMap(scope::resolve).flatMap(reached -> {
+            Optional<ValueType> type = Optional.of(reached.declared().type());
+            for (String field : reached.fields()) {
+                type = type.flatMap(t -> step(t, field));
+            }
+            return type;
+        });
     }
 
     private static Optional<ValueType> step(ValueType type, String field) {
@@ -329,11 +278,11 @@ final class CelErrorText {
             case ValueType.Secret secret -> fieldNames(secret.of());
             case ValueType.MapType fields -> List.copyOf(fields.fields().keySet());
             case ValueType.Simple simple ->
-                    switch (simple) {
-                        case VERSION -> List.of("major", "minor", "patch");
-                        case SIZE -> List.of("bytes");
-                        default -> List.of();
-                    };
+                switch (simple) {
+                    case VERSION -> List.of("major", "minor", "patch");
+                    case SIZE -> List.of("bytes");
+                    default -> List.of();
+                };
             case ValueType.ListType _, ValueType.Table _, ValueType.Choice _ -> List.of();
         };
     }
@@ -390,7 +339,8 @@ final class CelErrorText {
     private static String all(List<String> types) {
         return types.isEmpty()
                 ? "no arguments"
-                : String.join(" and ", types.stream().map(CelTypeConverter::words).toList());
+                : String.join(
+                        " and ", types.stream().map(CelTypeConverter::words).toList());
     }
 
     private static Diagnostic error(String title) {

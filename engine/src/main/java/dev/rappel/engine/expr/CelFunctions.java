@@ -16,9 +16,7 @@ final class CelFunctions {
         List<CelFunctionBinding> all = new ArrayList<>();
         all.add(CelFunctionBinding.from("text_to_version", String.class, ValueParsers::version));
         all.add(CelFunctionBinding.from("text_to_size", String.class, ValueParsers::size));
-        all.add(
-                CelFunctionBinding.from(
-                        "string_to_duration", String.class, ValueParsers::duration));
+        all.add(CelFunctionBinding.from("string_to_duration", String.class, ValueParsers::duration));
         all.add(CelFunctionBinding.from("duration_to_duration", Duration.class, d -> d));
         all.add(CelFunctionBinding.from("version_to_text", CelVersion.class, CelVersion::toString));
         all.add(CelFunctionBinding.from("size_to_text", CelDataSize.class, CelDataSize::toString));
@@ -27,9 +25,7 @@ final class CelFunctions {
         all.addAll(comparison("greater", c -> c > 0));
         all.addAll(comparison("greater_equals", c -> c >= 0));
         all.add(CelFunctionBinding.from("equals", Object.class, Object.class, CelFunctions::same));
-        all.add(
-                CelFunctionBinding.from(
-                        "not_equals", Object.class, Object.class, (a, b) -> !same(a, b)));
+        all.add(CelFunctionBinding.from("not_equals", Object.class, Object.class, (a, b) -> !same(a, b)));
         all.add(CelFunctionBinding.from("in_list", Object.class, List.class, CelFunctions::inList));
         all.add(CelFunctionBinding.from("in_map", Object.class, Map.class, CelFunctions::inMap));
         return all;
@@ -44,15 +40,9 @@ final class CelFunctions {
     private static List<CelFunctionBinding> comparison(String id, Order holds) {
         return List.of(
                 CelFunctionBinding.from(
-                        id + "_version",
-                        CelVersion.class,
-                        CelVersion.class,
-                        (a, b) -> holds.test(a.compareTo(b))),
+                        id + "_version", CelVersion.class, CelVersion.class, (a, b) -> holds.test(a.compareTo(b))),
                 CelFunctionBinding.from(
-                        id + "_size",
-                        CelDataSize.class,
-                        CelDataSize.class,
-                        (a, b) -> holds.test(a.compareTo(b))));
+                        id + "_size", CelDataSize.class, CelDataSize.class, (a, b) -> holds.test(a.compareTo(b))));
     }
 
     /**
@@ -95,8 +85,7 @@ final class CelFunctions {
         if (a instanceof Map<?, ?> x && b instanceof Map<?, ?> y) {
             return x.keySet().equals(y.keySet())
                     && x.entrySet().stream()
-                            .allMatch(e ->
-                                    same(e.getValue(), Objects.requireNonNull(y.get(e.getKey()))));
+                            .allMatch(e -> same(e.getValue(), Objects.requireNonNull(y.get(e.getKey()))));
         }
         return a.equals(b);
     }

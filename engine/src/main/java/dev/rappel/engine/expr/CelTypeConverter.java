@@ -70,10 +70,7 @@ final class CelTypeConverter {
         fields.fields().forEach((name, type) -> known.put(name, toCel(type)));
         String name = "@fields" + structs.size();
         ImmutableMap<String, CelType> all = ImmutableMap.copyOf(known);
-        structs.put(
-                name,
-                StructType.create(
-                        name, all.keySet(), field -> Optional.ofNullable(all.get(field))));
+        structs.put(name, StructType.create(name, all.keySet(), field -> Optional.ofNullable(all.get(field))));
         return StructTypeReference.create(name);
     }
 

@@ -51,27 +51,21 @@ final class CelValueConverter {
             }
             case ValueType.Table table -> fields(name, value, type, _ -> table.of());
             case ValueType.MapType fields ->
-                    fields(
-                            name,
-                            value,
-                            type,
-                            key ->
-                                    Optional.ofNullable(fields.fields().get(key))
-                                            .orElse(ValueType.Simple.ANY));
+                fields(
+                        name,
+                        value,
+                        type,
+                        key -> Optional.ofNullable(fields.fields().get(key)).orElse(ValueType.Simple.ANY));
         };
     }
 
     private static Map<String, Object> fields(
-            String name,
-            Value value,
-            ValueType type,
-            java.util.function.Function<String, ValueType> typeOf) {
+            String name, Value value, ValueType type, java.util.function.Function<String, ValueType> typeOf) {
         if (!(value instanceof Value.MapValue fields)) {
             throw typeMismatch(name, type);
         }
         Map<String, Object> all = new LinkedHashMap<>();
-        fields.fields()
-                .forEach((key, v) -> all.put(key, toCel(name + "." + key, v, typeOf.apply(key))));
+        fields.fields().forEach((key, v) -> all.put(key, toCel(name + "." + key, v, typeOf.apply(key))));
         return all;
     }
 
@@ -85,11 +79,11 @@ final class CelValueConverter {
                 throw typeMismatch(name, type);
             }
             case DECIMAL ->
-                    switch (value) {
-                        case Value.Decimal decimal -> decimal.number();
-                        case Value.Int whole -> (double) whole.number();
-                        default -> throw typeMismatch(name, type);
-                    };
+                switch (value) {
+                    case Value.Decimal decimal -> decimal.number();
+                    case Value.Int whole -> (double) whole.number();
+                    default -> throw typeMismatch(name, type);
+                };
             case BOOL -> {
                 if (value instanceof Value.Bool bool) {
                     yield bool.truth();
@@ -97,26 +91,25 @@ final class CelValueConverter {
                 throw typeMismatch(name, type);
             }
             case VERSION ->
-                    value instanceof VersionNumber version
-                            ? new CelVersion(version)
-                            : VersionNumber.parse(text(name, value, type))
-                                    .map(CelVersion::new)
-                                    .orElseThrow(() -> typeMismatch(name, type));
+                value instanceof VersionNumber version
+                        ? new CelVersion(version)
+                        : VersionNumber.parse(text(name, value, type))
+                                .map(CelVersion::new)
+                                .orElseThrow(() -> typeMismatch(name, type));
             case SIZE ->
-                    switch (value) {
-                        case DataSize size -> new CelDataSize(size);
-                        case Value.Int whole when whole.number() >= 0 ->
-                                new CelDataSize(new DataSize(whole.number(), whole.written()));
-                        default ->
-                                DataSize.parse(text(name, value, type))
-                                        .map(CelDataSize::new)
-                                        .orElseThrow(() -> typeMismatch(name, type));
-                    };
+                switch (value) {
+                    case DataSize size -> new CelDataSize(size);
+                    case Value.Int whole
+                    when whole.number() >= 0 -> new CelDataSize(new DataSize(whole.number(), whole.written()));
+                    default ->
+                        DataSize.parse(text(name, value, type))
+                                .map(CelDataSize::new)
+                                .orElseThrow(() -> typeMismatch(name, type));
+                };
             case DURATION ->
-                    value instanceof Value.Time time
-                            ? time.duration()
-                            : DurationText.parse(text(name, value, type))
-                                    .orElseThrow(() -> typeMismatch(name, type));
+                value instanceof Value.Time time
+                        ? time.duration()
+                        : DurationText.parse(text(name, value, type)).orElseThrow(() -> typeMismatch(name, type));
             case NOTHING -> throw typeMismatch(name, type);
             case ANY -> untyped(name, value);
         };
@@ -167,20 +160,19 @@ final class CelValueConverter {
             case Instant instant -> new Value.Text(instant.toString());
             case NullValue _ -> new Value.Nothing();
             case List<?> list ->
-                    new Value.ListValue(
-                            list.stream()
-                                    .map(item -> CelValueConverter.fromCel((Object) item))
-                                    .toList());
+                new Value.ListValue(list.stream()
+                        .map(item -> CelValueConverter.fromCel((Object) item))
+                        .toList());
             case Map<?, ?> map -> {
                 var fields = new LinkedHashMap<String, Value>();
                 map.forEach((key, value) -> fields.put(String.valueOf(key), fromCel(value)));
                 yield new Value.MapValue(fields);
             }
             default ->
-                    throw new EvaluationError(
-                            ExpressionErrorCode.FAILED,
-                            "the expression returns an unsupported type",
-                            "return a string, a number, a boolean, a list or a mapping");
+                throw new EvaluationError(
+                        ExpressionErrorCode.FAILED,
+                        "the expression returns an unsupported type",
+                        "return a string, a number, a boolean, a list or a mapping");
         };
     }
 
@@ -188,10 +180,8 @@ final class CelValueConverter {
     static boolean holdsSecret(Value value) {
         return switch (value) {
             case Value.Secret _ -> true;
-            case Value.ListValue items ->
-                    items.items().stream().anyMatch(CelValueConverter::holdsSecret);
-            case Value.MapValue fields ->
-                    fields.fields().values().stream().anyMatch(CelValueConverter::holdsSecret);
+            case Value.ListValue items -> items.items().stream().anyMatch(CelValueConverter::holdsSecret);
+            case Value.MapValue fields -> fields.fields().values().stream().anyMatch(CelValueConverter::holdsSecret);
             case Value.Scalar _, Value.Nothing _ -> false;
         };
     }

@@ -41,11 +41,10 @@ final class CelVersion extends StructValue<String, CelVersion> implements Compar
     @Override
     public Object select(String field) {
         return find(field)
-                .orElseThrow(() ->
-                        new EvaluationError(
-                                ExpressionErrorCode.NOT_THERE,
-                                "a version has no field `" + field + "`",
-                                "its fields are `major`, `minor` and `patch`"));
+                .orElseThrow(() -> new EvaluationError(
+                        ExpressionErrorCode.NOT_THERE,
+                        "a version has no field `" + field + "`",
+                        "its fields are `major`, `minor` and `patch`"));
     }
 
     @Override

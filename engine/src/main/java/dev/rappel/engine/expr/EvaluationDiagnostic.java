@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
  * its position is used.
  */
 final class EvaluationDiagnostic {
-    private static final Pattern POSITION =
-            Pattern.compile("evaluation error at [^:]*:(\\d+):.*", Pattern.DOTALL);
+    private static final Pattern POSITION = Pattern.compile("evaluation error at [^:]*:(\\d+):.*", Pattern.DOTALL);
     private static final Pattern MISSING_KEY =
             Pattern.compile(".*key '([^']*)' is not present in map\\.", Pattern.DOTALL);
 
@@ -29,8 +28,7 @@ final class EvaluationDiagnostic {
      * @param secret whether the expression uses a secret, in which case missing keys are not named
      *     either
      */
-    EvaluationDiagnostic(
-            SubexpressionSpans layout, Map<Long, Integer> positions, CelExpr root, boolean secret) {
+    EvaluationDiagnostic(SubexpressionSpans layout, Map<Long, Integer> positions, CelExpr root, boolean secret) {
         this.layout = layout;
         this.positions = positions;
         this.root = root;
@@ -45,54 +43,34 @@ final class EvaluationDiagnostic {
                     .help(fault.get().help());
         }
         CelErrorCode code =
-                failure instanceof CelEvaluationException e
-                        ? e.getErrorCode()
-                        : CelErrorCode.INTERNAL_ERROR;
+                failure instanceof CelEvaluationException e ? e.getErrorCode() : CelErrorCode.INTERNAL_ERROR;
         return switch (code) {
-            case DIVIDE_BY_ZERO ->
-                    Diagnostic.error(ExpressionErrorCode.BAD_NUMBER, "division by zero", span);
+            case DIVIDE_BY_ZERO -> Diagnostic.error(ExpressionErrorCode.BAD_NUMBER, "division by zero", span);
             case NUMERIC_OVERFLOW ->
-                    Diagnostic.error(ExpressionErrorCode.BAD_NUMBER, "numeric overflow", span)
-                            .note("the largest integer is 9223372036854775807");
+                Diagnostic.error(ExpressionErrorCode.BAD_NUMBER, "numeric overflow", span)
+                        .note("the largest integer is 9223372036854775807");
             case ATTRIBUTE_NOT_FOUND -> missing(failure, span);
             case INDEX_OUT_OF_BOUNDS ->
-                    Diagnostic.error(ExpressionErrorCode.NOT_THERE, "list index out of range", span)
-                            .note("indexes start at 0")
-                            .help("check first: `size(list) > 0 && …`");
+                Diagnostic.error(ExpressionErrorCode.NOT_THERE, "list index out of range", span)
+                        .note("indexes start at 0")
+                        .help("check first: `size(list) > 0 && …`");
             case BAD_FORMAT ->
-                    Diagnostic.error(
-                            ExpressionErrorCode.UNREADABLE_VALUE,
-                            "this value cannot be converted",
-                            span);
+                Diagnostic.error(ExpressionErrorCode.UNREADABLE_VALUE, "this value cannot be converted", span);
             case ITERATION_BUDGET_EXCEEDED ->
-                    Diagnostic.error(
-                                    ExpressionErrorCode.TOO_MANY_STEPS,
-                                    "too many iterations",
-                                    layout.all())
-                            .note(
-                                    "one evaluation is limited to "
-                                            + CelDialect.MAX_STEPS
-                                            + " iterations");
+                Diagnostic.error(ExpressionErrorCode.TOO_MANY_STEPS, "too many iterations", layout.all())
+                        .note("one evaluation is limited to " + CelDialect.MAX_STEPS + " iterations");
             case OVERLOAD_NOT_FOUND ->
-                    Diagnostic.error(
-                                    ExpressionErrorCode.MIXED_KINDS,
-                                    "these values have incompatible types",
-                                    span)
-                            .help("convert one of them first: `string(…)`, `int(…)` …");
-            default ->
-                    Diagnostic.error(
-                            ExpressionErrorCode.FAILED,
-                            "this expression could not be evaluated",
-                            span);
+                Diagnostic.error(ExpressionErrorCode.MIXED_KINDS, "these values have incompatible types", span)
+                        .help("convert one of them first: `string(…)`, `int(…)` …");
+            default -> Diagnostic.error(ExpressionErrorCode.FAILED, "this expression could not be evaluated", span);
         };
     }
 
     private Diagnostic missing(Throwable failure, SourceSpan span) {
         Matcher key = MISSING_KEY.matcher(String.valueOf(failure.getMessage()));
-        String title =
-                key.matches() && !secret
-                        ? "there is no `" + key.group(1) + "` in this mapping"
-                        : "this mapping has no such key";
+        String title = key.matches() && !secret
+                ? "there is no `" + key.group(1) + "` in this mapping"
+                : "this mapping has no such key";
         return Diagnostic.error(ExpressionErrorCode.NOT_THERE, title, span)
                 .help("check first: `has(thing.field) && …`");
     }
@@ -104,14 +82,12 @@ final class EvaluationDiagnostic {
         }
         int at = Integer.parseInt(position.group(1));
         SubexpressionSpans.Range[] found = {layout.tokenRange(at)};
-        AstWalker.each(
-                root,
-                node -> {
-                    Integer here = positions.get(node.id());
-                    if (here != null && here == at) {
-                        found[0] = found[0].and(layout.range(node, positions));
-                    }
-                });
+        AstWalker.each(root, node -> {
+            Integer here = positions.get(node.id());
+            if (here != null && here == at) {
+                found[0] = found[0].and(layout.range(node, positions));
+            }
+        });
         return layout.span(found[0]);
     }
 

@@ -68,19 +68,12 @@ public final class Expression {
      * @param problems receives at least one error if the result is empty
      */
     public static Optional<Expression> compile(
-            YamlNode.Scalar scalar,
-            NameScope scope,
-            ValueType expected,
-            DiagnosticCollector problems) {
+            YamlNode.Scalar scalar, NameScope scope, ValueType expected, DiagnosticCollector problems) {
         return compile(scalar.text(), EmbeddedPosition.of(scalar), scope, expected, problems);
     }
 
     public static Optional<Expression> compile(
-            String text,
-            EmbeddedPosition place,
-            NameScope scope,
-            ValueType expected,
-            DiagnosticCollector problems) {
+            String text, EmbeddedPosition place, NameScope scope, ValueType expected, DiagnosticCollector problems) {
         return new ExpressionReader(text, place, scope, expected, problems).read();
     }
 
@@ -131,8 +124,7 @@ public final class Expression {
         return names.containsKey(name) && SelectedPaths.of(root).contains(wanted);
     }
 
-    private static void follow(
-            String name, Value value, String path, SequencedMap<String, Value> read) {
+    private static void follow(String name, Value value, String path, SequencedMap<String, Value> read) {
         if (!name.equals(path) && value instanceof Value.MapValue(var fields)) {
             String next = path.substring(name.length() + 1).split("\\.", 2)[0];
             Value inner = fields.get(next);
@@ -153,10 +145,8 @@ public final class Expression {
         boolean secret = false;
         for (NameScope.Declared name : names.values()) {
             switch (bindings.find(name.name())) {
-                case NameBindings.Unknown() ->
-                        unknown.add(CelAttributePattern.fromQualifiedIdentifier(name.name()));
-                case NameBindings.Known(Value value) ->
-                        secret |= CelValueConverter.holdsSecret(value);
+                case NameBindings.Unknown() -> unknown.add(CelAttributePattern.fromQualifiedIdentifier(name.name()));
+                case NameBindings.Known(Value value) -> secret |= CelValueConverter.holdsSecret(value);
                 case NameBindings.Absent() -> {}
             }
             secret |= name.type() instanceof ValueType.Secret;
@@ -191,14 +181,13 @@ public final class Expression {
             return Optional.empty();
         }
         return switch (bindings.find(name)) {
-            case NameBindings.Known(Value value) ->
-                    Optional.of(CelValueConverter.toCel(name, value, declared.type()));
+            case NameBindings.Known(Value value) -> Optional.of(CelValueConverter.toCel(name, value, declared.type()));
             case NameBindings.Unknown() -> Optional.empty();
             case NameBindings.Absent() ->
-                    throw new EvaluationError(
-                            ExpressionErrorCode.NO_VALUE,
-                            "`" + name + "` has no value here",
-                            "define it for this host, or use it only on hosts that define it");
+                throw new EvaluationError(
+                        ExpressionErrorCode.NO_VALUE,
+                        "`" + name + "` has no value here",
+                        "define it for this host, or use it only on hosts that define it");
         };
     }
 
@@ -207,9 +196,7 @@ public final class Expression {
         for (CelAttribute attribute : set.attributes()) {
             String path = attribute.toString();
             for (String name : names.keySet()) {
-                if (path.equals(name)
-                        || path.startsWith(name + ".")
-                        || path.startsWith(name + "[")) {
+                if (path.equals(name) || path.startsWith(name + ".") || path.startsWith(name + "[")) {
                     found.add(name);
                 }
             }

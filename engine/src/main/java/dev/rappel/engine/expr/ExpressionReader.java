@@ -31,11 +31,7 @@ final class ExpressionReader {
     private final SubexpressionSpans layout;
 
     ExpressionReader(
-            String text,
-            EmbeddedPosition place,
-            NameScope scope,
-            ValueType expected,
-            DiagnosticCollector problems) {
+            String text, EmbeddedPosition place, NameScope scope, ValueType expected, DiagnosticCollector problems) {
         this.scope = scope;
         this.expected = expected;
         this.problems = problems;
@@ -45,29 +41,20 @@ final class ExpressionReader {
     Optional<Expression> read() {
         String text = layout.text();
         if (text.codePointCount(0, text.length()) > CelDialect.MAX_LENGTH) {
-            return refused(
-                    error(
-                                    ExpressionErrorCode.TOO_LARGE,
-                                    "this expression is too long",
-                                    layout.all())
-                            .note("it has more than " + CelDialect.MAX_LENGTH + " characters")
-                            .help("move parts of it into variables"));
+            return refused(error(ExpressionErrorCode.TOO_LARGE, "this expression is too long", layout.all())
+                    .note("it has more than " + CelDialect.MAX_LENGTH + " characters")
+                    .help("move parts of it into variables"));
         }
         if (layout.tokens().isEmpty()) {
-            return refused(
-                    error(ExpressionErrorCode.EMPTY, "empty expression", layout.all())
-                            .help("write a condition such as `size(hosts) > 1`, or `true`"));
+            return refused(error(ExpressionErrorCode.EMPTY, "empty expression", layout.all())
+                    .help("write a condition such as `size(hosts) > 1`, or `true`"));
         }
         try {
             CelValidationResult parsed = CelDialect.get().parse(text);
             return parsed.hasError() ? unreadable(parsed.getErrors()) : checked(parsed.getAst());
         } catch (StackOverflowError tooDeep) {
-            return refused(
-                    error(
-                                    ExpressionErrorCode.TOO_LARGE,
-                                    "this expression is nested too deeply",
-                                    layout.all())
-                            .help("move parts of it into variables"));
+            return refused(error(ExpressionErrorCode.TOO_LARGE, "this expression is nested too deeply", layout.all())
+                    .help("move parts of it into variables"));
         } catch (CelValidationException | CelEvaluationException unexpected) {
             return refused(error(ExpressionErrorCode.SYNTAX, "invalid expression", layout.all()));
         }
@@ -102,49 +89,44 @@ final class ExpressionReader {
         if (!fits(expected, ast.getResultType())) {
             return refused(wrongResult(ast.getResultType()));
         }
-        return Optional.of(
-                new Expression(
-                        layout,
-                        expected,
-                        names.used(),
-                        positions,
-                        root,
-                        CelDialect.get().program(ast)));
+        return Optional.of(new Expression(
+                layout,
+                expected,
+                names.used(),
+                positions,
+                root,
+                CelDialect.get().program(ast)));
     }
 
     private static boolean fits(ValueType expected, CelType result) {
         return switch (expected) {
             case ValueType.Simple simple ->
-                    result.equals(SimpleType.DYN)
-                            || simple == ValueType.Simple.ANY
-                            || result.name().equals(CelTypeConverter.simple(simple).name());
+                result.equals(SimpleType.DYN)
+                        || simple == ValueType.Simple.ANY
+                        || result.name().equals(CelTypeConverter.simple(simple).name());
             case ValueType.Choice _ ->
-                    result.equals(SimpleType.DYN) || result.name().equals("string");
+                result.equals(SimpleType.DYN) || result.name().equals("string");
             case ValueType.Secret secret -> fits(secret.of(), result);
-            case ValueType.ListType _ -> result.equals(SimpleType.DYN) || result.name().equals("list");
+            case ValueType.ListType _ ->
+                result.equals(SimpleType.DYN) || result.name().equals("list");
             case ValueType.Table _, ValueType.MapType _ ->
-                    result.equals(SimpleType.DYN)
-                            || result.name().equals("map")
-                            || result.name().startsWith("@fields");
+                result.equals(SimpleType.DYN)
+                        || result.name().equals("map")
+                        || result.name().startsWith("@fields");
         };
     }
 
     private Diagnostic wrongResult(CelType result) {
         String words = CelTypeConverter.words(dev.cel.common.types.CelTypes.format(result));
-        Diagnostic error =
-                error(
-                                ExpressionErrorCode.WRONG_RESULT,
-                                "this expression must return "
-                                        + TypeNames.name(expected)
-                                        + ", but returns "
-                                        + words,
-                                layout.all())
-                        .label("returns " + words);
+        Diagnostic error = error(
+                        ExpressionErrorCode.WRONG_RESULT,
+                        "this expression must return " + TypeNames.name(expected) + ", but returns " + words,
+                        layout.all())
+                .label("returns " + words);
         if (expected != ValueType.Simple.BOOL) {
             return error;
         }
-        if (result.kind() == CelKind.LIST
-                || fits(new ValueType.Table(ValueType.Simple.ANY), result)) {
+        if (result.kind() == CelKind.LIST || fits(new ValueType.Table(ValueType.Simple.ANY), result)) {
             return error.help("test its size: `size(…) > 0`");
         }
         return switch (result.kind()) {
@@ -173,10 +155,7 @@ final class ExpressionReader {
         for (ExpressionToken token : layout.tokens()) {
             if (!token.closed()) {
                 return Optional.of(
-                        error(
-                                ExpressionErrorCode.SYNTAX,
-                                "this string has no closing quote",
-                                layout.span(token)));
+                        error(ExpressionErrorCode.SYNTAX, "this string has no closing quote", layout.span(token)));
             }
             if (token.is("(") || token.is("[")) {
                 open.push(token);
@@ -184,20 +163,14 @@ final class ExpressionReader {
                 String opener = token.is(")") ? "(" : "[";
                 if (open.isEmpty() || !open.peek().is(opener)) {
                     return Optional.of(
-                            error(
-                                    ExpressionErrorCode.SYNTAX,
-                                    "unmatched `" + token.text() + "`",
-                                    layout.span(token)));
+                            error(ExpressionErrorCode.SYNTAX, "unmatched `" + token.text() + "`", layout.span(token)));
                 }
                 open.pop();
             }
         }
         return Optional.ofNullable(open.peek())
-                .map(token ->
-                        error(
-                                ExpressionErrorCode.SYNTAX,
-                                "this `" + token.text() + "` is never closed",
-                                layout.span(token)));
+                .map(token -> error(
+                        ExpressionErrorCode.SYNTAX, "this `" + token.text() + "` is never closed", layout.span(token)));
     }
 
     private Diagnostic syntax(CelIssue issue) {
@@ -206,17 +179,11 @@ final class ExpressionReader {
         SourceSpan span = layout.span(range);
         String word = layout.textOf(range);
         if (message.contains("reserved identifier")) {
-            return error(
-                            ExpressionErrorCode.RESERVED_WORD,
-                            "`" + word + "` is a reserved word in CEL",
-                            span)
+            return error(ExpressionErrorCode.RESERVED_WORD, "`" + word + "` is a reserved word in CEL", span)
                     .help("rename the variable, for example to `the_" + word + "`");
         }
         if (message.contains("recursion") || message.contains("exceeded")) {
-            return error(
-                            ExpressionErrorCode.TOO_LARGE,
-                            "this expression is nested too deeply",
-                            layout.all())
+            return error(ExpressionErrorCode.TOO_LARGE, "this expression is nested too deeply", layout.all())
                     .help("move parts of it into variables");
         }
         if (message.contains("has() macro")) {
@@ -224,8 +191,8 @@ final class ExpressionReader {
                             ExpressionErrorCode.UNKNOWN_FUNCTION,
                             "the argument of `has` must be a field selection",
                             layout.span(layout.call(range)))
-                    .help(
-                            "write `has(thing.field)`; to make a variable optional, give it a value in the play's `defaults` and compare with that");
+                    .help("write `has(thing.field)`; to make a variable optional, give it a value in the play's"
+                            + " `defaults` and compare with that");
         }
         if (message.startsWith("For input string") || message.contains("out of range")) {
             return error(ExpressionErrorCode.SYNTAX, "this number is too large", span)

@@ -88,8 +88,7 @@ record ExpressionToken(Kind kind, String text, int from, int to, boolean closed)
         while (quote < text.length() && quote < at + 2 && "rRbB".indexOf(text.charAt(quote)) >= 0) {
             quote++;
         }
-        boolean found =
-                quote < text.length() && (text.charAt(quote) == '\'' || text.charAt(quote) == '"');
+        boolean found = quote < text.length() && (text.charAt(quote) == '\'' || text.charAt(quote) == '"');
         return found ? quote : -1;
     }
 
@@ -97,7 +96,8 @@ record ExpressionToken(Kind kind, String text, int from, int to, boolean closed)
         String one = text.substring(quote, quote + 1);
         boolean triple = text.startsWith(one.repeat(3), quote);
         String end = triple ? one.repeat(3) : one;
-        boolean raw = text.substring(from, quote).toLowerCase(java.util.Locale.ROOT).contains("r");
+        boolean raw =
+                text.substring(from, quote).toLowerCase(java.util.Locale.ROOT).contains("r");
         int at = quote + end.length();
         while (at < text.length()) {
             if (text.startsWith(end, at)) {

@@ -28,10 +28,7 @@ final class LiteralCheck {
     private final DiagnosticCollector problems;
 
     LiteralCheck(
-            NameScope scope,
-            SubexpressionSpans layout,
-            Map<Long, Integer> positions,
-            DiagnosticCollector problems) {
+            NameScope scope, SubexpressionSpans layout, Map<Long, Integer> positions, DiagnosticCollector problems) {
         this.scope = scope;
         this.layout = layout;
         this.positions = positions;
@@ -39,21 +36,19 @@ final class LiteralCheck {
     }
 
     void visit(CelExpr root) {
-        AstWalker.each(
-                root,
-                node -> {
-                    if (node.exprKind().getKind() == CelExpr.ExprKind.Kind.CALL) {
-                        call(node.call());
-                    }
-                    text(node).filter(t -> t.contains("{{")).ifPresent(_ -> braces(node));
-                });
+        AstWalker.each(root, node -> {
+            if (node.exprKind().getKind() == CelExpr.ExprKind.Kind.CALL) {
+                call(node.call());
+            }
+            text(node).filter(t -> t.contains("{{")).ifPresent(_ -> braces(node));
+        });
     }
 
     private void call(CelExpr.CelCall call) {
         List<CelExpr> arguments = call.args();
         switch (call.function()) {
             case "version", "filesize", "duration" ->
-                    onlyText(arguments).ifPresent(t -> checkParses(call.function(), t, arguments));
+                onlyText(arguments).ifPresent(t -> checkParses(call.function(), t, arguments));
             case "matches" -> {
                 CelExpr last = arguments.getLast();
                 text(last).ifPresent(t -> pattern(t, last));
@@ -69,11 +64,7 @@ final class LiteralCheck {
             }
             case "@in", "in" -> {
                 if (arguments.get(1).exprKind().getKind() == CelExpr.ExprKind.Kind.LIST) {
-                    arguments
-                            .get(1)
-                            .list()
-                            .elements()
-                            .forEach(word -> choice(arguments.get(0), word));
+                    arguments.get(1).list().elements().forEach(word -> choice(arguments.get(0), word));
                 }
             }
             default -> {}
@@ -83,10 +74,7 @@ final class LiteralCheck {
     /** String literals are not interpolated, so {@code {{…}}} in one is always a mistake. */
     private void braces(CelExpr node) {
         problems.add(
-                Diagnostic.error(
-                                ExpressionErrorCode.NOT_CEL,
-                                "strings in a condition are not templates",
-                                span(node))
+                Diagnostic.error(ExpressionErrorCode.NOT_CEL, "strings in a condition are not templates", span(node))
                         .help("concatenate with `'…' + name + '…'`, or write the name alone"));
     }
 
@@ -99,10 +87,7 @@ final class LiteralCheck {
             }
         } catch (EvaluationError unreadable) {
             problems.add(
-                    Diagnostic.error(
-                                    ExpressionErrorCode.BAD_LITERAL,
-                                    unreadable.title(),
-                                    span(arguments.getFirst()))
+                    Diagnostic.error(ExpressionErrorCode.BAD_LITERAL, unreadable.title(), span(arguments.getFirst()))
                             .help(unreadable.help()));
         }
     }
@@ -112,13 +97,9 @@ final class LiteralCheck {
         try {
             Pattern.compile(text);
         } catch (PatternSyntaxException broken) {
-            problems.add(
-                    Diagnostic.error(
-                                    ExpressionErrorCode.BAD_LITERAL,
-                                    "invalid regular expression",
-                                    span(node))
-                            .note("syntax error: " + broken.getDescription())
-                            .help("escape a special character with `\\\\` to match it literally"));
+            problems.add(Diagnostic.error(ExpressionErrorCode.BAD_LITERAL, "invalid regular expression", span(node))
+                    .note("syntax error: " + broken.getDescription())
+                    .help("escape a special character with `\\\\` to match it literally"));
         }
     }
 
@@ -126,12 +107,8 @@ final class LiteralCheck {
         CelExpr divisor = arguments.get(1);
         AstWalker.constant(divisor)
                 .filter(c -> c.getKind() == CelConstant.Kind.INT64_VALUE && c.int64Value() == 0)
-                .ifPresent(_ ->
-                        problems.add(
-                                Diagnostic.error(
-                                        ExpressionErrorCode.BAD_LITERAL,
-                                        "division by zero",
-                                        span(divisor))));
+                .ifPresent(_ -> problems.add(
+                        Diagnostic.error(ExpressionErrorCode.BAD_LITERAL, "division by zero", span(divisor))));
     }
 
     /**
@@ -140,22 +117,20 @@ final class LiteralCheck {
      */
     private void order(CelExpr name, CelExpr literal) {
         Optional<String> number = text(literal).filter(t -> NUMBERS.matcher(t).matches());
-        boolean converted =
-                name.exprKind().getKind() == CelExpr.ExprKind.Kind.CALL
-                        && name.call().function().equals("string")
-                        && name.call().args().size() == 1;
+        boolean converted = name.exprKind().getKind() == CelExpr.ExprKind.Kind.CALL
+                && name.call().function().equals("string")
+                && name.call().args().size() == 1;
         Optional<String> path = AstWalker.path(converted ? name.call().args().getFirst() : name);
         Optional<ValueType> type = path.flatMap(scope::resolve).flatMap(LiteralCheck::typeOf);
         if (number.isEmpty() || (!converted && type.filter(LiteralCheck::isText).isEmpty())) {
             return;
         }
-        problems.add(
-                Diagnostic.error(
-                                ExpressionErrorCode.TEXT_ORDER,
-                                "strings are compared lexicographically: `3.10` comes before `3.9`",
-                                span(literal))
-                        .label("this is a string")
-                        .help(orderingHelp(path.orElse("…"), number.get(), converted)));
+        problems.add(Diagnostic.error(
+                        ExpressionErrorCode.TEXT_ORDER,
+                        "strings are compared lexicographically: `3.10` comes before `3.9`",
+                        span(literal))
+                .label("this is a string")
+                .help(orderingHelp(path.orElse("…"), number.get(), converted)));
     }
 
     private static String orderingHelp(String name, String number, boolean converted) {
@@ -172,45 +147,33 @@ final class LiteralCheck {
     }
 
     private static boolean isText(ValueType type) {
-        return type == ValueType.Simple.TEXT
-                || (type instanceof ValueType.Secret s && isText(s.of()));
+        return type == ValueType.Simple.TEXT || (type instanceof ValueType.Secret s && isText(s.of()));
     }
 
     private void choice(CelExpr name, CelExpr word) {
         Optional<String> text = text(word);
-        Optional<ValueType.Choice> choice =
-                AstWalker.path(name)
-                        .flatMap(scope::resolve)
-                        .flatMap(LiteralCheck::typeOf)
-                        .flatMap(LiteralCheck::asChoice);
+        Optional<ValueType.Choice> choice = AstWalker.path(name)
+                .flatMap(scope::resolve)
+                .flatMap(LiteralCheck::typeOf)
+                .flatMap(LiteralCheck::asChoice);
         if (text.isEmpty() || choice.isEmpty() || choice.get().words().contains(text.get())) {
             return;
         }
         List<String> words = choice.get().words();
-        problems.add(
-                Diagnostic.error(
-                                ExpressionErrorCode.NOT_A_CHOICE,
-                                "`"
-                                        + AstWalker.path(name).orElse("it")
-                                        + "` is never `"
-                                        + text.get()
-                                        + "`",
-                                span(word))
-                        .help(
-                                DidYouMean.closest(text.get(), words)
-                                        .map(m -> "did you mean `" + m + "`?")
-                                        .orElse(
-                                                "valid values: `"
-                                                        + String.join("`, `", words)
-                                                        + "`")));
+        problems.add(Diagnostic.error(
+                        ExpressionErrorCode.NOT_A_CHOICE,
+                        "`" + AstWalker.path(name).orElse("it") + "` is never `" + text.get() + "`",
+                        span(word))
+                .help(DidYouMean.closest(text.get(), words)
+                        .map(m -> "did you mean `" + m + "`?")
+                        .orElse("valid values: `" + String.join("`, `", words) + "`")));
     }
 
     private static Optional<ValueType> typeOf(NameScope.Resolved reached) {
         ValueType type = reached.declared().type();
         for (String field : reached.fields()) {
             ValueType plain = type instanceof ValueType.Secret secret ? secret.of() : type;
-            if (!(plain instanceof ValueType.MapType fields)
-                    || !fields.fields().containsKey(field)) {
+            if (!(plain instanceof ValueType.MapType fields) || !fields.fields().containsKey(field)) {
                 return Optional.empty();
             }
             type = java.util.Objects.requireNonNull(fields.fields().get(field));

@@ -17,55 +17,51 @@ import java.util.TreeSet;
 
 /** Resolves the names and functions of a parsed expression against a scope. */
 final class NameCheck {
-    static final Set<String> FUNCTIONS =
-            new TreeSet<>(
-                    Set.of(
-                            "size",
-                            "contains",
-                            "startsWith",
-                            "endsWith",
-                            "matches",
-                            "int",
-                            "double",
-                            "string",
-                            "bool",
-                            "dyn",
-                            "duration",
-                            "version",
-                            "filesize",
-                            "timestamp",
-                            "getSeconds",
-                            "getMilliseconds",
-                            "getMinutes",
-                            "getHours",
-                            "getFullYear",
-                            "getMonth",
-                            "getDate",
-                            "getDayOfMonth",
-                            "getDayOfWeek",
-                            "getDayOfYear"));
+    static final Set<String> FUNCTIONS = new TreeSet<>(Set.of(
+            "size",
+            "contains",
+            "startsWith",
+            "endsWith",
+            "matches",
+            "int",
+            "double",
+            "string",
+            "bool",
+            "dyn",
+            "duration",
+            "version",
+            "filesize",
+            "timestamp",
+            "getSeconds",
+            "getMilliseconds",
+            "getMinutes",
+            "getHours",
+            "getFullYear",
+            "getMonth",
+            "getDate",
+            "getDayOfMonth",
+            "getDayOfWeek",
+            "getDayOfYear"));
 
     /** The functions listed when there is no close match. */
-    private static final List<String> COMMON =
-            List.of(
-                    "size",
-                    "has",
-                    "contains",
-                    "startsWith",
-                    "endsWith",
-                    "matches",
-                    "all",
-                    "exists",
-                    "filter",
-                    "map",
-                    "string",
-                    "int",
-                    "version",
-                    "duration",
-                    "filesize");
+    private static final List<String> COMMON = List.of(
+            "size",
+            "has",
+            "contains",
+            "startsWith",
+            "endsWith",
+            "matches",
+            "all",
+            "exists",
+            "filter",
+            "map",
+            "string",
+            "int",
+            "version",
+            "duration",
+            "filesize");
 
-    private static final Set<String> MACROS =
-            Set.of("has", "all", "exists", "exists_one", "filter", "map");
+    private static final Set<String> MACROS = Set.of("has", "all", "exists", "exists_one", "filter", "map");
 
     private final NameScope scope;
     private final SubexpressionSpans layout;
@@ -75,11 +71,7 @@ final class NameCheck {
     private final Set<String> unknown = new TreeSet<>();
     private final Set<String> selected = new TreeSet<>();
 
-    NameCheck(
-            NameScope scope,
-            SubexpressionSpans layout,
-            Map<Long, Integer> positions,
-            DiagnosticCollector problems) {
+    NameCheck(NameScope scope, SubexpressionSpans layout, Map<Long, Integer> positions, DiagnosticCollector problems) {
         this.scope = scope;
         this.layout = layout;
         this.positions = positions;
@@ -115,19 +107,14 @@ final class NameCheck {
             }
             case LIST -> node.list().elements().forEach(e -> visit(e, local));
             case MAP ->
-                    node.map()
-                            .entries()
-                            .forEach(e -> {
-                                visit(e.key(), local);
-                                visit(e.value(), local);
-                            });
+                node.map().entries().forEach(e -> {
+                    visit(e.key(), local);
+                    visit(e.value(), local);
+                });
             case STRUCT ->
-                    problems.add(
-                            Diagnostic.error(
-                                            ExpressionErrorCode.NOT_ALLOWED,
-                                            "expressions cannot construct structs",
-                                            span(node))
-                                    .help("write a mapping: `{'name': value}`"));
+                problems.add(Diagnostic.error(
+                                ExpressionErrorCode.NOT_ALLOWED, "expressions cannot construct structs", span(node))
+                        .help("write a mapping: `{'name': value}`"));
             case COMPREHENSION -> comprehension(node.comprehension(), local);
             case CONSTANT, NOT_SET -> {}
         }
@@ -183,43 +170,33 @@ final class NameCheck {
     }
 
     private Diagnostic unknownName(String root, String path, CelExpr first) {
-        Diagnostic error =
-                Diagnostic.error(
-                                ExpressionErrorCode.UNKNOWN_NAME,
-                                "undefined variable `" + root + "`",
-                                span(first))
-                        .label("not declared");
+        Diagnostic error = Diagnostic.error(
+                        ExpressionErrorCode.UNKNOWN_NAME, "undefined variable `" + root + "`", span(first))
+                .label("not declared");
         Optional<String> instead = AnsibleVariableHints.instead(root);
         if (instead.isPresent()) {
             return error.help(instead.get());
         }
         Optional<String> meant =
-                DidYouMean.closest(path, scope.names())
-                        .or(() -> DidYouMean.closest(root, scope.names()));
+                DidYouMean.closest(path, scope.names()).or(() -> DidYouMean.closest(root, scope.names()));
         if (meant.isPresent()) {
             return error.help("did you mean `" + meant.get() + "`?");
         }
-        return error.help(
-                AnsibleVariableHints.insteadOfFact(root)
-                        .orElse("if this is meant as a string, quote it: `'" + root + "'`"));
+        return error.help(AnsibleVariableHints.insteadOfFact(root)
+                .orElse("if this is meant as a string, quote it: `'" + root + "'`"));
     }
 
     private void namespace(String root, String path, CelExpr whole) {
-        List<String> inside = scope.names().stream().filter(n -> n.startsWith(root + ".")).toList();
+        List<String> inside =
+                scope.names().stream().filter(n -> n.startsWith(root + ".")).toList();
         boolean alone = path.equals(root);
-        Diagnostic error =
-                Diagnostic.error(
-                        ExpressionErrorCode.UNKNOWN_NAME,
-                        alone
-                                ? "`" + root + "` is a namespace, not a variable"
-                                : "undefined variable `" + path + "`",
-                        span(whole));
+        Diagnostic error = Diagnostic.error(
+                ExpressionErrorCode.UNKNOWN_NAME,
+                alone ? "`" + root + "` is a namespace, not a variable" : "undefined variable `" + path + "`",
+                span(whole));
         Optional<String> meant = alone ? Optional.empty() : DidYouMean.closest(path, inside);
-        problems.add(
-                error.label("not declared")
-                        .help(
-                                meant.map(m -> "did you mean `" + m + "`?")
-                                        .orElse("available: " + ticked(inside))));
+        problems.add(error.label("not declared")
+                .help(meant.map(m -> "did you mean `" + m + "`?").orElse("available: " + ticked(inside))));
     }
 
     private void function(CelExpr node) {
@@ -236,24 +213,13 @@ final class NameCheck {
         }
         Set<String> all = new TreeSet<>(FUNCTIONS);
         all.addAll(MACROS);
-        Diagnostic error =
-                MACROS.contains(name)
-                        ? Diagnostic.error(
-                                        ExpressionErrorCode.UNKNOWN_FUNCTION,
-                                        "`" + name + "` is called incorrectly",
-                                        word)
-                                .help(
-                                        name.equals("has")
-                                                ? "write `has(thing.field)`"
-                                                : "write `list." + name + "(x, …)`")
-                        : Diagnostic.error(
-                                        ExpressionErrorCode.UNKNOWN_FUNCTION,
-                                        "there is no function `" + name + "`",
-                                        word)
-                                .help(
-                                        DidYouMean.closest(name, all)
-                                                .map(m -> "did you mean `" + m + "`?")
-                                                .orElse("common functions: " + ticked(COMMON)));
+        Diagnostic error = MACROS.contains(name)
+                ? Diagnostic.error(ExpressionErrorCode.UNKNOWN_FUNCTION, "`" + name + "` is called incorrectly", word)
+                        .help(name.equals("has") ? "write `has(thing.field)`" : "write `list." + name + "(x, …)`")
+                : Diagnostic.error(ExpressionErrorCode.UNKNOWN_FUNCTION, "there is no function `" + name + "`", word)
+                        .help(DidYouMean.closest(name, all)
+                                .map(m -> "did you mean `" + m + "`?")
+                                .orElse("common functions: " + ticked(COMMON)));
         problems.add(error);
     }
 

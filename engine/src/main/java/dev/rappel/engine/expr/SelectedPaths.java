@@ -32,51 +32,43 @@ final class SelectedPaths {
      * @param variables the paths that the variables of enclosing macros stand for
      */
     private List<List<String>> visit(CelExpr node, Map<String, List<List<String>>> variables) {
-        List<List<String>> sources =
-                switch (node.exprKind().getKind()) {
-                    case IDENT ->
-                            variables.getOrDefault(
-                                    node.ident().name(),
-                                    List.of(List.of(node.ident().name().split("\\.", -1))));
-                    case SELECT ->
-                            append(
-                                    visit(node.select().operand(), variables),
-                                    node.select().field());
-                    case COMPREHENSION -> visitMacro(node.comprehension(), variables);
-                    case CALL ->
-                            node.call().function().equals("_[_]")
-                                    ? visitIndex(node.call(), variables)
-                                    : visitChildren(node, variables);
-                    default -> visitChildren(node, variables);
-                };
+        List<List<String>> sources = switch (node.exprKind().getKind()) {
+            case IDENT ->
+                variables.getOrDefault(
+                        node.ident().name(), List.of(List.of(node.ident().name().split("\\.", -1))));
+            case SELECT ->
+                append(visit(node.select().operand(), variables), node.select().field());
+            case COMPREHENSION -> visitMacro(node.comprehension(), variables);
+            case CALL ->
+                node.call().function().equals("_[_]")
+                        ? visitIndex(node.call(), variables)
+                        : visitChildren(node, variables);
+            default -> visitChildren(node, variables);
+        };
         paths.addAll(sources);
         return sources;
     }
 
     /** The result of an operator or function may be any of its operands, as with {@code a + b}. */
-    private List<List<String>> visitChildren(
-            CelExpr node, Map<String, List<List<String>>> variables) {
+    private List<List<String>> visitChildren(CelExpr node, Map<String, List<List<String>>> variables) {
         return AstWalker.children(node).stream()
                 .flatMap(child -> visit(child, variables).stream())
                 .distinct()
                 .toList();
     }
 
-    private List<List<String>> visitIndex(
-            CelExpr.CelCall call, Map<String, List<List<String>>> variables) {
+    private List<List<String>> visitIndex(CelExpr.CelCall call, Map<String, List<List<String>>> variables) {
         CelExpr index = call.args().getLast();
         var _ = visit(index, variables);
-        String step =
-                AstWalker.constant(index)
-                        .filter(constant -> constant.getKind() == CelConstant.Kind.STRING_VALUE)
-                        .map(CelConstant::stringValue)
-                        .orElse(ANY_ELEMENT);
+        String step = AstWalker.constant(index)
+                .filter(constant -> constant.getKind() == CelConstant.Kind.STRING_VALUE)
+                .map(CelConstant::stringValue)
+                .orElse(ANY_ELEMENT);
         return append(visit(call.args().getFirst(), variables), step);
     }
 
     /** Returns the paths of the range, because {@code filter} yields some of its elements. */
-    private List<List<String>> visitMacro(
-            CelExpr.CelComprehension macro, Map<String, List<List<String>>> variables) {
+    private List<List<String>> visitMacro(CelExpr.CelComprehension macro, Map<String, List<List<String>>> variables) {
         List<List<String>> range = visit(macro.iterRange(), variables);
         Map<String, List<List<String>>> inner = new HashMap<>(variables);
         inner.put(macro.iterVar(), append(range, ANY_ELEMENT));

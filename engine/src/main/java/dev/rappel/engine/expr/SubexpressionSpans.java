@@ -98,18 +98,16 @@ final class SubexpressionSpans {
         Range here = range(tokens.get(index));
         return switch (node.exprKind().getKind()) {
             case SELECT ->
-                    node.select().testOnly()
-                            ? call(index)
-                            : range(node.select().operand(), positions)
-                                    .and(range(tokens.get(Math.min(index + 1, tokens.size() - 1))));
+                node.select().testOnly()
+                        ? call(index)
+                        : range(node.select().operand(), positions)
+                                .and(range(tokens.get(Math.min(index + 1, tokens.size() - 1))));
             case CALL -> callRange(node.call(), index, positions);
             case LIST, MAP, STRUCT -> here.and(closing(index));
             case COMPREHENSION ->
-                    range(node.comprehension().iterRange(), positions).and(closing(index));
+                range(node.comprehension().iterRange(), positions).and(closing(index));
             case CONSTANT ->
-                    tokens.get(index).is("-") && index + 1 < tokens.size()
-                            ? here.and(range(tokens.get(index + 1)))
-                            : here;
+                tokens.get(index).is("-") && index + 1 < tokens.size() ? here.and(range(tokens.get(index + 1))) : here;
             case IDENT, NOT_SET -> here;
         };
     }

@@ -49,8 +49,7 @@ public final class AnsibleInventoryView {
         return json(new Value.MapValue(all));
     }
 
-    private void group(
-            HostGroup group, Set<String> shown, Set<String> seen, SequencedMap<String, Value> all) {
+    private void group(HostGroup group, Set<String> shown, Set<String> seen, SequencedMap<String, Value> all) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         if (!group.name().equals(HostGroup.ALL)) {
             put(fields, "hosts", group.hosts().stream().filter(shown::contains).toList());
@@ -69,7 +68,10 @@ public final class AnsibleInventoryView {
 
     private static void put(SequencedMap<String, Value> fields, String name, List<String> names) {
         if (!names.isEmpty()) {
-            fields.put(name, new Value.ListValue(names.stream().<Value>map(Value.Text::new).toList()));
+            fields.put(
+                    name,
+                    new Value.ListValue(
+                            names.stream().<Value>map(Value.Text::new).toList()));
         }
     }
 
@@ -107,17 +109,13 @@ public final class AnsibleInventoryView {
         }
         lines.add(line("@" + group.name() + ":", depth));
         for (String child : group.children()) {
-            inventory
-                    .group(child)
-                    .ifPresent(childGroup -> graph(childGroup, depth + 1, vars, lines));
+            inventory.group(child).ifPresent(childGroup -> graph(childGroup, depth + 1, vars, lines));
         }
         if (!group.name().equals(HostGroup.ALL)) {
             for (String name : group.hosts()) {
                 lines.add(line(name, depth + 1));
                 if (vars) {
-                    inventory
-                            .host(name)
-                            .ifPresent(h -> vars(inventory.vars(h).values(), depth + 2, lines));
+                    inventory.host(name).ifPresent(h -> vars(inventory.vars(h).values(), depth + 2, lines));
                 }
             }
         }
@@ -133,15 +131,8 @@ public final class AnsibleInventoryView {
     private static void vars(SequencedMap<String, Value> values, int depth, List<String> lines) {
         vars(values).fields().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(PythonPrinter.BY_CODE_POINTS))
-                .forEach(variable ->
-                        lines.add(
-                                line(
-                                        "{"
-                                                + variable.getKey()
-                                                + " = "
-                                                + PythonPrinter.text(variable.getValue())
-                                                + "}",
-                                        depth)));
+                .forEach(variable -> lines.add(
+                        line("{" + variable.getKey() + " = " + PythonPrinter.text(variable.getValue()) + "}", depth)));
     }
 
     private static String line(String name, int depth) {

@@ -37,34 +37,33 @@ public record ConnectionSettings(
         List<String> arguments,
         Optional<Duration> timeout) {
     /** The names of all connection variables. */
-    public static final Set<String> VARIABLES =
-            Set.of(
-                    "ansible_become",
-                    "ansible_become_method",
-                    "ansible_become_pass",
-                    "ansible_become_password",
-                    "ansible_become_user",
-                    "ansible_connection",
-                    "ansible_host",
-                    "ansible_host_key_checking",
-                    "ansible_password",
-                    "ansible_port",
-                    "ansible_private_key_file",
-                    "ansible_ssh_args",
-                    "ansible_ssh_common_args",
-                    "ansible_ssh_extra_args",
-                    "ansible_ssh_host",
-                    "ansible_ssh_host_key_checking",
-                    "ansible_ssh_pass",
-                    "ansible_ssh_password",
-                    "ansible_ssh_port",
-                    "ansible_ssh_private_key_file",
-                    "ansible_ssh_timeout",
-                    "ansible_ssh_user",
-                    "ansible_sudo_pass",
-                    "ansible_sudo_user",
-                    "ansible_timeout",
-                    "ansible_user");
+    public static final Set<String> VARIABLES = Set.of(
+            "ansible_become",
+            "ansible_become_method",
+            "ansible_become_pass",
+            "ansible_become_password",
+            "ansible_become_user",
+            "ansible_connection",
+            "ansible_host",
+            "ansible_host_key_checking",
+            "ansible_password",
+            "ansible_port",
+            "ansible_private_key_file",
+            "ansible_ssh_args",
+            "ansible_ssh_common_args",
+            "ansible_ssh_extra_args",
+            "ansible_ssh_host",
+            "ansible_ssh_host_key_checking",
+            "ansible_ssh_pass",
+            "ansible_ssh_password",
+            "ansible_ssh_port",
+            "ansible_ssh_private_key_file",
+            "ansible_ssh_timeout",
+            "ansible_ssh_user",
+            "ansible_sudo_pass",
+            "ansible_sudo_user",
+            "ansible_timeout",
+            "ansible_user");
 
     public ConnectionSettings {
         arguments = List.copyOf(arguments);
@@ -76,16 +75,12 @@ public record ConnectionSettings(
      * @param render renders a templated value; a template left unresolved is an error
      */
     public static ConnectionSettings of(
-            Host host,
-            VariableLayers vars,
-            UnaryOperator<Value> render,
-            DiagnosticCollector problems) {
+            Host host, VariableLayers vars, UnaryOperator<Value> render, DiagnosticCollector problems) {
         return new ConnectionSettingsReader(host, vars, render, problems).read();
     }
 
     /** Reads the connection settings of a host whose variables contain no templates. */
-    public static ConnectionSettings of(
-            Host host, VariableLayers vars, DiagnosticCollector problems) {
+    public static ConnectionSettings of(Host host, VariableLayers vars, DiagnosticCollector problems) {
         return of(host, vars, UnaryOperator.identity(), problems);
     }
 }

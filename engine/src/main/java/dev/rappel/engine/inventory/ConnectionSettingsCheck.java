@@ -58,10 +58,7 @@ public final class ConnectionSettingsCheck {
             problems.add(
                     more < 1
                             ? diagnostic
-                            : diagnostic.note(
-                                    "also affects "
-                                            + more
-                                            + (more == 1 ? " more host" : " more hosts")));
+                            : diagnostic.note("also affects " + more + (more == 1 ? " more host" : " more hosts")));
         });
     }
 
@@ -73,9 +70,7 @@ public final class ConnectionSettingsCheck {
 
     private static Value withoutTemplates(Value value) {
         Value bare = value instanceof Value.Secret secret ? secret.reveal() : value;
-        return bare instanceof Value.Text(String text) && JinjaRenderer.isTemplate(text)
-                ? new Value.Nothing()
-                : value;
+        return bare instanceof Value.Text(String text) && JinjaRenderer.isTemplate(text) ? new Value.Nothing() : value;
     }
 
     private void add(Host host, Diagnostic diagnostic) {

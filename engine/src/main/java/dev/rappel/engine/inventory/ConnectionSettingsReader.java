@@ -18,8 +18,7 @@ import java.util.function.UnaryOperator;
  * in Ansible's plugins.
  */
 final class ConnectionSettingsReader {
-    private static final Set<String> SSH =
-            Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "ansible.builtin.ssh");
+    private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "ansible.builtin.ssh");
     private static final Set<String> SUDO = Set.of("sudo", "ansible.builtin.sudo");
 
     /** A value and the alias under which it was set. */
@@ -31,10 +30,7 @@ final class ConnectionSettingsReader {
     private final DiagnosticCollector problems;
 
     ConnectionSettingsReader(
-            Host host,
-            VariableLayers vars,
-            UnaryOperator<Value> render,
-            DiagnosticCollector problems) {
+            Host host, VariableLayers vars, UnaryOperator<Value> render, DiagnosticCollector problems) {
         this.host = host;
         this.vars = vars;
         this.render = render;
@@ -62,10 +58,9 @@ final class ConnectionSettingsReader {
     private Optional<Found> find(String... names) {
         Optional<Found> found = Optional.empty();
         for (String name : names) {
-            Optional<Found> set =
-                    vars.find(name)
-                            .map(d -> new Found(name, render.apply(d.variable().value()), d))
-                            .filter(f -> !(f.value() instanceof Value.Nothing));
+            Optional<Found> set = vars.find(name)
+                    .map(d -> new Found(name, render.apply(d.variable().value()), d))
+                    .filter(f -> !(f.value() instanceof Value.Nothing));
             found = set.isPresent() ? set : found;
         }
         return found.filter(this::isRendered);
@@ -74,25 +69,21 @@ final class ConnectionSettingsReader {
     private boolean isRendered(Found found) {
         Value bare = found.value() instanceof Value.Secret secret ? secret.reveal() : found.value();
         boolean encrypted = VaultDetector.isIn(bare);
-        if (!encrypted
-                && !(bare instanceof Value.Text(String text) && JinjaRenderer.isTemplate(text))) {
+        if (!encrypted && !(bare instanceof Value.Text(String text) && JinjaRenderer.isTemplate(text))) {
             return true;
         }
-        Diagnostic unusable =
-                at(
-                        found,
-                        Diagnostic.error(
-                                encrypted
-                                        ? InventoryErrorCode.ENCRYPTED
-                                        : InventoryErrorCode.NOT_RENDERED,
-                                "`"
-                                        + found.name()
-                                        + "` of host `"
-                                        + host.name()
-                                        + (encrypted
-                                                ? "` is encrypted with ansible-vault"
-                                                : "` contains a template that cannot be resolved here"),
-                                found.definition().variable().span()));
+        Diagnostic unusable = at(
+                found,
+                Diagnostic.error(
+                        encrypted ? InventoryErrorCode.ENCRYPTED : InventoryErrorCode.NOT_RENDERED,
+                        "`"
+                                + found.name()
+                                + "` of host `"
+                                + host.name()
+                                + (encrypted
+                                        ? "` is encrypted with ansible-vault"
+                                        : "` contains a template that cannot be resolved here"),
+                        found.definition().variable().span()));
         problems.add(
                 SecretConnectionVariables.contains(found.name())
                         ? unusable.asWarning().help(passwordHelp(found.name()))
@@ -115,32 +106,24 @@ final class ConnectionSettingsReader {
     }
 
     private void reportInvalid(Found found, InventoryErrorCode code, String problem, String help) {
-        problems.add(
-                at(
-                                found,
-                                Diagnostic.error(
-                                        code,
-                                        "`"
-                                                + found.name()
-                                                + "` of host `"
-                                                + host.name()
-                                                + "` "
-                                                + problem,
-                                        found.definition().variable().span()))
-                        .help(help));
+        problems.add(at(
+                        found,
+                        Diagnostic.error(
+                                code,
+                                "`" + found.name() + "` of host `" + host.name() + "` " + problem,
+                                found.definition().variable().span()))
+                .help(help));
     }
 
     private void requireOneOf(String name, Set<String> allowed, String reason) {
         find(name)
-                .flatMap(found -> scalar(found).filter(v -> !allowed.contains(v)).map(v -> found))
-                .ifPresent(found ->
-                        reportInvalid(
-                                found,
-                                InventoryErrorCode.CONNECTION_REFUSED,
-                                "is `" + scalar(found).orElse("") + "`: " + reason,
-                                "remove the variable, or exclude the host with `!"
-                                        + host.name()
-                                        + "`"));
+                .flatMap(
+                        found -> scalar(found).filter(v -> !allowed.contains(v)).map(v -> found))
+                .ifPresent(found -> reportInvalid(
+                        found,
+                        InventoryErrorCode.CONNECTION_REFUSED,
+                        "is `" + scalar(found).orElse("") + "`: " + reason,
+                        "remove the variable, or exclude the host with `!" + host.name() + "`"));
     }
 
     private Optional<String> scalar(Found found) {
@@ -148,10 +131,7 @@ final class ConnectionSettingsReader {
             return Optional.of(scalar.written());
         }
         reportInvalid(
-                found,
-                InventoryErrorCode.BAD_CONNECTION,
-                "must be a string",
-                "use a single value without spaces");
+                found, InventoryErrorCode.BAD_CONNECTION, "must be a string", "use a single value without spaces");
         return Optional.empty();
     }
 
@@ -173,10 +153,9 @@ final class ConnectionSettingsReader {
         if (text.isEmpty()) {
             return text;
         }
-        boolean usable =
-                !text.get().isBlank()
-                        && !text.get().startsWith("-")
-                        && text.get().chars().noneMatch(Character::isISOControl);
+        boolean usable = !text.get().isBlank()
+                && !text.get().startsWith("-")
+                && text.get().chars().noneMatch(Character::isISOControl);
         if (!usable) {
             reportInvalid(
                     found.get(),
@@ -206,22 +185,16 @@ final class ConnectionSettingsReader {
     }
 
     private Optional<Value.Secret> secret(String... names) {
-        return find(names)
-                .flatMap(found -> {
-                    Value value =
-                            found.value() instanceof Value.Secret s ? s.reveal() : found.value();
-                    if (isEmpty(value)) {
-                        return Optional.empty();
-                    } else if (value instanceof Value.Scalar) {
-                        return Optional.of(new Value.Secret(value));
-                    }
-                    reportInvalid(
-                            found,
-                            InventoryErrorCode.BAD_CONNECTION,
-                            "must be a string",
-                            "put the password in quotes");
-                    return Optional.empty();
-                });
+        return find(names).flatMap(found -> {
+            Value value = found.value() instanceof Value.Secret s ? s.reveal() : found.value();
+            if (isEmpty(value)) {
+                return Optional.empty();
+            } else if (value instanceof Value.Scalar) {
+                return Optional.of(new Value.Secret(value));
+            }
+            reportInvalid(found, InventoryErrorCode.BAD_CONNECTION, "must be a string", "put the password in quotes");
+            return Optional.empty();
+        });
     }
 
     private Optional<Boolean> bool(String... names) {
@@ -264,10 +237,7 @@ final class ConnectionSettingsReader {
         HostLineSplitter split = HostLineSplitter.split(new SourceText(found.name(), text).all());
         if (split.unclosed().isPresent()) {
             reportInvalid(
-                    found,
-                    InventoryErrorCode.BAD_CONNECTION,
-                    "has an unclosed quote",
-                    "close it on the same line");
+                    found, InventoryErrorCode.BAD_CONNECTION, "has an unclosed quote", "close it on the same line");
         }
         return split.words().stream().map(HostLineSplitter.Word::text).toList();
     }

@@ -21,18 +21,15 @@ final class DirectoryListing {
      */
     static List<String> of(Path directory, DiagnosticCollector problems) {
         try (Stream<Path> entries = Files.list(directory)) {
-            List<String> names =
-                    entries.map(entry -> String.valueOf(entry.getFileName())).sorted().toList();
-            names.stream()
-                    .filter(n -> n.indexOf(UNREADABLE) >= 0)
-                    .forEach(n -> problems.add(unreadable(directory, n)));
+            List<String> names = entries.map(entry -> String.valueOf(entry.getFileName()))
+                    .sorted()
+                    .toList();
+            names.stream().filter(n -> n.indexOf(UNREADABLE) >= 0).forEach(n -> problems.add(unreadable(directory, n)));
             return names.stream().filter(n -> n.indexOf(UNREADABLE) < 0).toList();
         } catch (IOException e) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.NOT_FOUND,
-                                    "cannot read the directory `" + shown(directory) + "`")
-                            .note(String.valueOf(e.getMessage())));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.NOT_FOUND, "cannot read the directory `" + shown(directory) + "`")
+                    .note(String.valueOf(e.getMessage())));
             return List.of();
         }
     }

@@ -29,10 +29,7 @@ final class GroupAndHostVarsReader {
     }
 
     /** The variables found in a directory, by group and by host. */
-    record Found(
-            Path directory,
-            Map<String, VariableLayers.Layer> groups,
-            Map<String, VariableLayers.Layer> hosts) {
+    record Found(Path directory, Map<String, VariableLayers.Layer> groups, Map<String, VariableLayers.Layer> hosts) {
         void addGroup(List<VariableLayers.Layer> layers, String name) {
             add(layers, groups.get(name));
         }
@@ -41,8 +38,7 @@ final class GroupAndHostVarsReader {
             add(layers, hosts.get(name));
         }
 
-        private static void add(
-                List<VariableLayers.Layer> layers, VariableLayers.@Nullable Layer layer) {
+        private static void add(List<VariableLayers.Layer> layers, VariableLayers.@Nullable Layer layer) {
             if (layer != null) {
                 layers.add(layer);
             }
@@ -69,18 +65,11 @@ final class GroupAndHostVarsReader {
                         VariableOrigin.Kind.GROUP_FILE,
                         members.groups().keySet(),
                         problems),
-                read(
-                        "host_vars",
-                        VariableOrigin.Kind.HOST_FILE,
-                        members.hosts().keySet(),
-                        problems));
+                read("host_vars", VariableOrigin.Kind.HOST_FILE, members.hosts().keySet(), problems));
     }
 
     private Map<String, VariableLayers.Layer> read(
-            String kind,
-            VariableOrigin.Kind origin,
-            Set<String> names,
-            DiagnosticCollector problems) {
+            String kind, VariableOrigin.Kind origin, Set<String> names, DiagnosticCollector problems) {
         Path varsPath = folder.resolve(kind);
         if (!Files.isDirectory(varsPath)) {
             return Map.of();
@@ -96,8 +85,7 @@ final class GroupAndHostVarsReader {
             List<InventoryVariable> variables = new ArrayList<>();
             files.forEach(file -> variables.addAll(variables(file, problems)));
             if (!variables.isEmpty()) {
-                layers.put(
-                        name, VariableLayers.Layer.of(new VariableOrigin(origin, name), variables));
+                layers.put(name, VariableLayers.Layer.of(new VariableOrigin(origin, name), variables));
             }
         }
         return layers;
@@ -111,22 +99,18 @@ final class GroupAndHostVarsReader {
         DiagnosticCollector found = new DiagnosticCollector();
         List<InventoryVariable> variables = VariableFile.read(file, found);
         found.sorted().stream()
-                .map(d ->
-                        d.code() == InventoryErrorCode.ENCRYPTED
-                                ? d.asWarning()
-                                        .note("a playbook that uses its variables is rejected")
-                                : d)
+                .map(d -> d.code() == InventoryErrorCode.ENCRYPTED
+                        ? d.asWarning().note("a playbook that uses its variables is rejected")
+                        : d)
                 .forEach(problems::add);
         return variables;
     }
 
-    private static List<Path> files(
-            Path varsPath, String name, Set<String> entries, DiagnosticCollector problems) {
-        List<String> candidates =
-                EXTENSIONS.stream()
-                        .map(extension -> name + extension)
-                        .filter(entries::contains)
-                        .toList();
+    private static List<Path> files(Path varsPath, String name, Set<String> entries, DiagnosticCollector problems) {
+        List<String> candidates = EXTENSIONS.stream()
+                .map(extension -> name + extension)
+                .filter(entries::contains)
+                .toList();
         if (candidates.isEmpty()) {
             return List.of();
         }
@@ -159,18 +143,14 @@ final class GroupAndHostVarsReader {
                         List.of(),
                         List.of(),
                         List.of())
-                .note(
-                        "only the first file for a name is read, in this order: no extension, .yml, .yaml, .json")
+                .note("only the first file for a name is read, in this order: no extension, .yml, .yaml, .json")
                 .help(directory ? "move the file into the directory" : "merge the files into one");
     }
 
-    private static void collect(
-            Path directory, int depth, List<Path> found, DiagnosticCollector problems) {
+    private static void collect(Path directory, int depth, List<Path> found, DiagnosticCollector problems) {
         if (depth > MAX_DEPTH) {
-            problems.add(
-                    Diagnostic.error(
-                            InventoryErrorCode.TOO_LARGE,
-                            "`" + DirectoryListing.shown(directory) + "` is nested too deeply"));
+            problems.add(Diagnostic.error(
+                    InventoryErrorCode.TOO_LARGE, "`" + DirectoryListing.shown(directory) + "` is nested too deeply"));
             return;
         }
         for (String name : DirectoryListing.of(directory, problems)) {

@@ -73,10 +73,9 @@ final class GroupHierarchyBuilder {
         while (!ready.isEmpty()) {
             String group = ready.remove();
             int childDepth = depths.getOrDefault(group, 0) + 1;
-            List<String> children =
-                    group.equals(HostGroup.ALL)
-                            ? top
-                            : List.copyOf(draft.known(group).children.keySet());
+            List<String> children = group.equals(HostGroup.ALL)
+                    ? top
+                    : List.copyOf(draft.known(group).children.keySet());
             for (String child : children) {
                 depths.merge(child, childDepth, Math::max);
                 if (waiting.merge(child, -1, Integer::sum) == 0) {
@@ -94,11 +93,8 @@ final class GroupHierarchyBuilder {
     private void checkDepth(String group, int depth) {
         SourceSpan span = draft.known(group).declared;
         if (depth == MAX_DEPTH + 1 && span != null) {
-            draft.problems.add(
-                    Diagnostic.error(
-                            InventoryErrorCode.TOO_LARGE,
-                            "groups are nested more than " + MAX_DEPTH + " levels deep",
-                            span));
+            draft.problems.add(Diagnostic.error(
+                    InventoryErrorCode.TOO_LARGE, "groups are nested more than " + MAX_DEPTH + " levels deep", span));
         }
     }
 
@@ -110,7 +106,10 @@ final class GroupHierarchyBuilder {
         Set<String> walked = new LinkedHashSet<>();
         while (walked.add(group)) {
             String from = group;
-            group = parents(from).stream().filter(unprocessed::contains).findFirst().orElse(from);
+            group = parents(from).stream()
+                    .filter(unprocessed::contains)
+                    .findFirst()
+                    .orElse(from);
         }
         List<String> cycle = new ArrayList<>(walked);
         cycle = cycle.subList(cycle.indexOf(group), cycle.size()).reversed();
@@ -122,16 +121,12 @@ final class GroupHierarchyBuilder {
                 edges.add(edge);
             }
         }
-        Diagnostic found =
-                edges.isEmpty()
-                        ? Diagnostic.error(InventoryErrorCode.GROUP_CYCLE, "groups form a cycle")
-                        : Diagnostic.error(
-                                InventoryErrorCode.GROUP_CYCLE,
-                                "groups form a cycle: "
-                                        + String.join(" → ", cycle)
-                                        + " → "
-                                        + cycle.getFirst(),
-                                edges.getLast());
+        Diagnostic found = edges.isEmpty()
+                ? Diagnostic.error(InventoryErrorCode.GROUP_CYCLE, "groups form a cycle")
+                : Diagnostic.error(
+                        InventoryErrorCode.GROUP_CYCLE,
+                        "groups form a cycle: " + String.join(" → ", cycle) + " → " + cycle.getFirst(),
+                        edges.getLast());
         for (SourceSpan edge : edges.subList(0, Math.max(0, Math.min(10, edges.size() - 1)))) {
             found = found.related(edge, "and here");
         }
@@ -143,8 +138,9 @@ final class GroupHierarchyBuilder {
         Set<String> ungrouped = new LinkedHashSet<>();
         Set<String> grouped = new LinkedHashSet<>();
         direct.forEach((host, groups) -> {
-            List<String> others =
-                    ancestors(groups).stream().filter(g -> !g.equals(HostGroup.UNGROUPED)).toList();
+            List<String> others = ancestors(groups).stream()
+                    .filter(g -> !g.equals(HostGroup.UNGROUPED))
+                    .toList();
             (others.isEmpty() ? ungrouped : grouped).add(host);
         });
         SequencedMap<String, HostGroup> result = new LinkedHashMap<>();
@@ -160,9 +156,7 @@ final class GroupHierarchyBuilder {
                             group.name,
                             Optional.ofNullable(group.declared),
                             List.copyOf(hosts),
-                            group.name.equals(HostGroup.ALL)
-                                    ? top
-                                    : List.copyOf(group.children.keySet()),
+                            group.name.equals(HostGroup.ALL) ? top : List.copyOf(group.children.keySet()),
                             depths.getOrDefault(group.name, 0),
                             group.priority));
         }
@@ -174,28 +168,23 @@ final class GroupHierarchyBuilder {
         draft.hosts.keySet().forEach(host -> direct.put(host, new ArrayList<>()));
         draft.groups
                 .values()
-                .forEach(group ->
-                        group.hosts.forEach(host ->
-                                direct.computeIfAbsent(host, _ -> new ArrayList<>())
-                                        .add(group.name)));
+                .forEach(group -> group.hosts.forEach(host ->
+                        direct.computeIfAbsent(host, _ -> new ArrayList<>()).add(group.name)));
         return direct;
     }
 
     private SequencedMap<String, Host> hosts() {
         SequencedMap<String, Host> result = new LinkedHashMap<>();
         SequencedMap<String, List<String>> direct = directGroups();
-        draft.hosts
-                .values()
-                .forEach(host -> {
-                    List<String> groups =
-                            new ArrayList<>(ancestors(direct.getOrDefault(host.name, List.of())));
-                    if (groups.size() > 1) {
-                        groups.remove(HostGroup.UNGROUPED);
-                    } else if (groups.isEmpty()) {
-                        groups.add(HostGroup.UNGROUPED);
-                    }
-                    result.put(host.name, new Host(host.name, host.declared, groups));
-                });
+        draft.hosts.values().forEach(host -> {
+            List<String> groups = new ArrayList<>(ancestors(direct.getOrDefault(host.name, List.of())));
+            if (groups.size() > 1) {
+                groups.remove(HostGroup.UNGROUPED);
+            } else if (groups.isEmpty()) {
+                groups.add(HostGroup.UNGROUPED);
+            }
+            result.put(host.name, new Host(host.name, host.declared, groups));
+        });
         return result;
     }
 
@@ -215,13 +204,11 @@ final class GroupHierarchyBuilder {
                 todo.addAll(parents(group));
             }
         }
-        List<String> sorted =
-                found.stream()
-                        .sorted(
-                                Comparator.comparingInt((String g) -> depths.getOrDefault(g, 0))
-                                        .thenComparingInt(g -> draft.known(g).priority)
-                                        .thenComparing(Comparator.naturalOrder()))
-                        .toList();
+        List<String> sorted = found.stream()
+                .sorted(Comparator.comparingInt((String g) -> depths.getOrDefault(g, 0))
+                        .thenComparingInt(g -> draft.known(g).priority)
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
         ancestors.put(List.copyOf(groups), sorted);
         return sorted;
     }

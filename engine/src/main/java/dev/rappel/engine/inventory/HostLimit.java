@@ -32,8 +32,7 @@ public record HostLimit(HostPattern pattern) {
                 valid &= file(piece.strip().substring(1).strip(), parts, problems);
             } else {
                 SourceText source = new SourceText("--limit", piece.strip());
-                Optional<HostPattern> pattern =
-                        HostPattern.parse(piece.strip(), TextPositions.of(source), problems);
+                Optional<HostPattern> pattern = HostPattern.parse(piece.strip(), TextPositions.of(source), problems);
                 pattern.ifPresent(p -> parts.addAll(p.parts()));
                 valid &= pattern.isPresent();
             }
@@ -49,18 +48,13 @@ public record HostLimit(HostPattern pattern) {
         } catch (InvalidPathException e) {
             // Reported below.
         }
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_LIMIT_FILE,
-                                "`@" + name + "` is not a valid file name")
-                        .help("write `--limit @FILE`"));
+        problems.add(Diagnostic.error(InventoryErrorCode.BAD_LIMIT_FILE, "`@" + name + "` is not a valid file name")
+                .help("write `--limit @FILE`"));
         return Optional.empty();
     }
 
-    private static boolean file(
-            String name, List<HostPattern.Part> parts, DiagnosticCollector problems) {
-        Optional<SourceText> source =
-                path(name, problems).flatMap(file -> InventoryYamlParser.source(file, problems));
+    private static boolean file(String name, List<HostPattern.Part> parts, DiagnosticCollector problems) {
+        Optional<SourceText> source = path(name, problems).flatMap(file -> InventoryYamlParser.source(file, problems));
         if (source.isEmpty()) {
             return false;
         }
@@ -73,19 +67,17 @@ public record HostLimit(HostPattern pattern) {
             }
             int start = source.get().lineStart(number);
             TextPositions positions = (from, to) -> source.get().span(start + from, start + to);
-            Optional<HostPattern.Part> part =
-                    new HostPatternReader(line, positions, problems).single();
+            Optional<HostPattern.Part> part = new HostPatternReader(line, positions, problems).single();
             part.ifPresent(parts::add);
             valid &= part.isPresent();
         }
         if (valid && parts.size() == before) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_LIMIT_FILE,
-                                    "the limit file `" + source.get().name() + "` lists no hosts",
-                                    source.get().span(0, 0))
-                            .note("an empty limit would not limit anything")
-                            .help("list one name or pattern per line"));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.BAD_LIMIT_FILE,
+                            "the limit file `" + source.get().name() + "` lists no hosts",
+                            source.get().span(0, 0))
+                    .note("an empty limit would not limit anything")
+                    .help("list one name or pattern per line"));
             return false;
         }
         return valid;

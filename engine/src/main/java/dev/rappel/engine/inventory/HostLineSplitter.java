@@ -105,11 +105,10 @@ record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<Sou
                     at++;
                     return;
                 }
-                boolean escapes =
-                        quote == '"'
-                                && c == '\\'
-                                && at + 1 < text.length()
-                                && (text.charAt(at + 1) == '"' || text.charAt(at + 1) == '\\');
+                boolean escapes = quote == '"'
+                        && c == '\\'
+                        && at + 1 < text.length()
+                        && (text.charAt(at + 1) == '"' || text.charAt(at + 1) == '\\');
                 if (escapes) {
                     at++;
                 }

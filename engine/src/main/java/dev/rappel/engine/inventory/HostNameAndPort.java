@@ -29,8 +29,7 @@ record HostNameAndPort(String name, int from, String port) {
     }
 
     private static boolean isDigits(String text, int from) {
-        return from < text.length()
-                && text.substring(from).chars().allMatch(c -> c >= '0' && c <= '9');
+        return from < text.length() && text.substring(from).chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
     private static int firstColonOutsideBrackets(String text) {
@@ -95,9 +94,7 @@ record HostNameAndPort(String name, int from, String port) {
     }
 
     static boolean isInBrackets(String address) {
-        return address.startsWith("[")
-                && address.endsWith("]")
-                && isIpv6(address.substring(1, address.length() - 1));
+        return address.startsWith("[") && address.endsWith("]") && isIpv6(address.substring(1, address.length() - 1));
     }
 
     /** Whether the text is an IPv6 address, with or without a zone. */
@@ -112,10 +109,7 @@ record HostNameAndPort(String name, int from, String port) {
         String right = address.substring(gap + 2);
         int before = left.isEmpty() ? 0 : countGroups(left);
         int after = right.isEmpty() ? 0 : countGroups(right);
-        return before >= 0
-                && after >= 0
-                && before + after <= 7
-                && (left.isEmpty() || left.indexOf('.') < 0);
+        return before >= 0 && after >= 0 && before + after <= 7 && (left.isEmpty() || left.indexOf('.') < 0);
     }
 
     /** Counts the colon-separated 16-bit groups, or returns -1 if the input is malformed. */

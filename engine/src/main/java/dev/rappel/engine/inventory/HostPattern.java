@@ -51,8 +51,7 @@ public record HostPattern(String text, List<Part> parts) {
      * @param text the part without its sign and subscript
      * @param span its source location
      */
-    public record Part(
-            Sign sign, String text, Names names, Optional<Positions> positions, SourceSpan span) {}
+    public record Part(Sign sign, String text, Names names, Optional<Positions> positions, SourceSpan span) {}
 
     /** The maximum length of a pattern, far beyond any written by hand. */
     static final int MAX_LENGTH = 10_000;
@@ -62,8 +61,7 @@ public record HostPattern(String text, List<Part> parts) {
     }
 
     /** Parses a pattern and reports its errors. */
-    public static Optional<HostPattern> parse(
-            String text, TextPositions positions, DiagnosticCollector problems) {
+    public static Optional<HostPattern> parse(String text, TextPositions positions, DiagnosticCollector problems) {
         return new HostPatternReader(text, positions, problems).read();
     }
 
@@ -77,13 +75,7 @@ public record HostPattern(String text, List<Part> parts) {
         SourceSpan span = new SourceText("pattern", HostGroup.ALL).all();
         return new HostPattern(
                 HostGroup.ALL,
-                List.of(
-                        new Part(
-                                Sign.ADD,
-                                HostGroup.ALL,
-                                new Names.Exactly(HostGroup.ALL),
-                                Optional.empty(),
-                                span)));
+                List.of(new Part(Sign.ADD, HostGroup.ALL, new Names.Exactly(HostGroup.ALL), Optional.empty(), span)));
     }
 
     /**

@@ -19,11 +19,9 @@ import java.util.regex.PatternSyntaxException;
  */
 final class HostPatternReader {
     private static final java.util.regex.Pattern SUBSCRIPT =
-            java.util.regex.Pattern.compile(
-                    "(.+)\\[(?:(-?[0-9]{1,9})|([0-9]{1,9}):([0-9]{0,9}))\\]");
+            java.util.regex.Pattern.compile("(.+)\\[(?:(-?[0-9]{1,9})|([0-9]{1,9}):([0-9]{0,9}))\\]");
 
-    private static final java.util.regex.Pattern BRACKETS =
-            java.util.regex.Pattern.compile(".+\\[([^\\[\\]]*)\\]");
+    private static final java.util.regex.Pattern BRACKETS = java.util.regex.Pattern.compile(".+\\[([^\\[\\]]*)\\]");
 
     /** A range of offsets in the pattern. */
     private record Piece(int from, int to) {}
@@ -124,7 +122,8 @@ final class HostPatternReader {
         }
         HostNameAndPort split = HostNameAndPort.split(inner);
         if (!split.port().isEmpty()
-                && HostNameAndPort.validationError(withoutBrackets(split.name())).isEmpty()) {
+                && HostNameAndPort.validationError(withoutBrackets(split.name()))
+                        .isEmpty()) {
             report(
                     InventoryErrorCode.AMBIGUOUS_PATTERN,
                     whole.from(),
@@ -154,9 +153,7 @@ final class HostPatternReader {
                             whole.to(),
                             "empty part in `" + inner + "`",
                             inner.contains("::")
-                                    ? "if this is an IPv6 address, add a comma after it: `"
-                                            + inner
-                                            + ",`"
+                                    ? "if this is an IPv6 address, add a comma after it: `" + inner + ",`"
                                     : "remove the extra `:`");
                     return List.of();
                 }
@@ -177,12 +174,11 @@ final class HostPatternReader {
 
     private Optional<Part> part(Piece piece, boolean commas) {
         int from = piece.from();
-        Sign sign =
-                switch (text.charAt(from)) {
-                    case '&' -> Sign.ALSO_IN;
-                    case '!' -> Sign.NOT_IN;
-                    default -> Sign.ADD;
-                };
+        Sign sign = switch (text.charAt(from)) {
+            case '&' -> Sign.ALSO_IN;
+            case '!' -> Sign.NOT_IN;
+            default -> Sign.ADD;
+        };
         if (sign != Sign.ADD) {
             from++;
         }
@@ -205,8 +201,7 @@ final class HostPatternReader {
         Matcher subscript = SUBSCRIPT.matcher(name);
         if (subscript.matches()) {
             return positions(subscript, from, piece)
-                    .map(positions ->
-                            createPart(sign, subscript.group(1), Optional.of(positions), piece));
+                    .map(positions -> createPart(sign, subscript.group(1), Optional.of(positions), piece));
         }
         return rejectMalformedSubscript(name, from, piece)
                 ? Optional.empty()
@@ -225,30 +220,27 @@ final class HostPatternReader {
                 throw new PatternSyntaxException("it is empty and matches every name", regex, -1);
             }
             NameRegex.of(regex);
-            return Optional.of(
-                    new Part(
-                            sign,
-                            name,
-                            new Names.Matching(regex),
-                            Optional.empty(),
-                            textPositions.at(piece.from(), piece.to())));
+            return Optional.of(new Part(
+                    sign,
+                    name,
+                    new Names.Matching(regex),
+                    Optional.empty(),
+                    textPositions.at(piece.from(), piece.to())));
         } catch (PatternSyntaxException e) {
             invalid = true;
             int index = Math.clamp(e.getIndex(), 0, Math.max(0, regex.length() - 1));
-            Diagnostic bad =
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_REGEX,
-                                    "`" + name + "` is not a valid regular expression",
-                                    textPositions.at(
-                                            Math.min(from + 1 + index, piece.to()), piece.to()))
-                            .note(e.getDescription());
+            Diagnostic bad = Diagnostic.error(
+                            InventoryErrorCode.BAD_REGEX,
+                            "`" + name + "` is not a valid regular expression",
+                            textPositions.at(Math.min(from + 1 + index, piece.to()), piece.to()))
+                    .note(e.getDescription());
             boolean split = !commas && text.indexOf(':') >= 0;
             problems.add(
                     split
                             ? bad.help(
-                                    "`:` separates parts even inside a regular expression, unless the pattern contains a comma: `~expression,`")
-                            : bad.help(
-                                    "write `~` and a regular expression, such as `~web[0-9]+$`"));
+                                    "`:` separates parts even inside a regular expression, unless the pattern contains"
+                                            + " a comma: `~expression,`")
+                            : bad.help("write `~` and a regular expression, such as `~web[0-9]+$`"));
             return Optional.empty();
         }
     }
@@ -294,8 +286,7 @@ final class HostPatternReader {
      */
     private static boolean isIpv6Glob(String name) {
         return NameGlob.isGlob(name)
-                && name.chars()
-                        .allMatch(c -> Character.digit(c, 16) >= 0 || ":*?[].-!".indexOf(c) >= 0);
+                && name.chars().allMatch(c -> Character.digit(c, 16) >= 0 || ":*?[].-!".indexOf(c) >= 0);
     }
 
     private Optional<Positions> positions(Matcher subscript, int from, Piece piece) {
@@ -357,7 +348,8 @@ final class HostPatternReader {
                     "`[" + inner + "]` is not a valid subscript",
                     inner.startsWith(":") && inner.substring(1).matches("[0-9]+")
                             ? "add the start index: `" + base + "[0" + inner + "]`"
-                            : "use zero-based indexes: `[0]`, `[0:2]`, `[1:]`, `[-1]`; a character class has no `:`, as in `[abc]`");
+                            : "use zero-based indexes: `[0]`, `[0:2]`, `[1:]`, `[-1]`; a character class has no `:`,"
+                                    + " as in `[abc]`");
             return true;
         }
         if (inner.isEmpty() || inner.matches("-?[0-9]+")) {
@@ -377,24 +369,19 @@ final class HostPatternReader {
      * host.
      */
     private void rejectWildcardPart(List<Part> parts) {
-        List<Part> added = parts.stream().filter(part -> part.sign() == Sign.ADD).toList();
+        List<Part> added =
+                parts.stream().filter(part -> part.sign() == Sign.ADD).toList();
         for (Part part : added) {
-            if (added.size() > 1
-                    && !part.text().isEmpty()
-                    && part.text().matches("[*?]*\\*[*?]*")) {
+            if (added.size() > 1 && !part.text().isEmpty() && part.text().matches("[*?]*\\*[*?]*")) {
                 invalid = true;
-                problems.add(
-                        Diagnostic.error(
-                                        InventoryErrorCode.AMBIGUOUS_PATTERN,
-                                        "`"
-                                                + part.text()
-                                                + "` as a separate part selects every host",
-                                        part.span())
-                                .note("`:` separates the parts of a pattern")
-                                .help(
-                                        "to match IPv6 addresses, add a comma after the pattern: `"
-                                                + text.strip()
-                                                + ",`; to select every host, use `all`"));
+                problems.add(Diagnostic.error(
+                                InventoryErrorCode.AMBIGUOUS_PATTERN,
+                                "`" + part.text() + "` as a separate part selects every host",
+                                part.span())
+                        .note("`:` separates the parts of a pattern")
+                        .help("to match IPv6 addresses, add a comma after the pattern: `"
+                                + text.strip()
+                                + ",`; to select every host, use `all`"));
             }
         }
     }

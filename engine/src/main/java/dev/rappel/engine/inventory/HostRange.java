@@ -21,12 +21,10 @@ final class HostRange {
      * @param from the start offset of the error in the name
      * @param to its end offset
      */
-    record Invalid(InventoryErrorCode code, int from, int to, String title, String help)
-            implements Expansion {}
+    record Invalid(InventoryErrorCode code, int from, int to, String title, String help) implements Expansion {}
 
     /** One bracketed range: its offsets in the name and its values. */
-    private record Range(
-            int from, int to, long begin, long end, long step, int width, boolean letters) {
+    private record Range(int from, int to, long begin, long end, long step, int width, boolean letters) {
         long size() {
             return (end - begin) / step + 1;
         }
@@ -85,12 +83,7 @@ final class HostRange {
     }
 
     private static void collect(
-            String name,
-            List<Range> runs,
-            int next,
-            int from,
-            StringBuilder head,
-            List<String> names) {
+            String name, List<Range> runs, int next, int from, StringBuilder head, List<String> names) {
         if (next == runs.size()) {
             names.add(head + name.substring(from));
             return;
@@ -118,10 +111,7 @@ final class HostRange {
             }
             if (stray < 0) {
                 throw new InvalidRangeException(
-                        open,
-                        name.length(),
-                        "this range has no closing bracket",
-                        "add the closing `]`");
+                        open, name.length(), "this range has no closing bracket", "add the closing `]`");
             }
             if (runs.size() == 8) {
                 throw new InvalidRangeException(open, stray + 1, "more than eight ranges in one name", "");
@@ -136,16 +126,11 @@ final class HostRange {
         String range = "`[" + inner + "]`";
         String[] bounds = inner.split(":", -1);
         if (bounds.length != 2 && bounds.length != 3) {
-            String help =
-                    HostNameAndPort.isIpv6(inner)
-                            ? "an IPv6 address needs brackets only with a port: `"
-                                    + inner
-                                    + "` or `["
-                                    + inner
-                                    + "]:22`"
-                            : inner.matches("[0-9]+-[0-9]+")
-                                    ? "write `[" + inner.replace('-', ':') + "]`"
-                                    : "write `[first:last]` or `[first:last:step]`, such as `[01:10]`";
+            String help = HostNameAndPort.isIpv6(inner)
+                    ? "an IPv6 address needs brackets only with a port: `" + inner + "` or `[" + inner + "]:22`"
+                    : inner.matches("[0-9]+-[0-9]+")
+                            ? "write `[" + inner.replace('-', ':') + "]`"
+                            : "write `[first:last]` or `[first:last:step]`, such as `[01:10]`";
             throw new InvalidRangeException(from, to, range + " is not a range", help);
         }
         String first = bounds[0].isEmpty() ? "0" : bounds[0];
@@ -157,10 +142,7 @@ final class HostRange {
         long step = bounds.length == 2 ? 1 : number(bounds[2]);
         if (step < 1) {
             throw new InvalidRangeException(
-                    from,
-                    to,
-                    "the step of " + range + " is not a positive integer",
-                    "write `[0:20:5]`");
+                    from, to, "the step of " + range + " is not a positive integer", "write `[0:20:5]`");
         }
         boolean letters = first.length() == 1 && LETTERS.contains(first);
         if (letters) {
@@ -168,10 +150,7 @@ final class HostRange {
             int end = last.length() == 1 ? LETTERS.indexOf(last) : -1;
             if (end < 0) {
                 throw new InvalidRangeException(
-                        from,
-                        to,
-                        range + " starts with a letter but does not end with one",
-                        "write `[a:f]`");
+                        from, to, range + " starts with a letter but does not end with one", "write `[a:f]`");
             }
             return ordered(new Range(from, to, begin, end, step, 0, true), range);
         }
@@ -198,20 +177,14 @@ final class HostRange {
     private static Range ordered(Range run, String range) throws InvalidRangeException {
         if (run.end() < run.begin()) {
             throw new InvalidRangeException(
-                    run.from(),
-                    run.to(),
-                    range + " is reversed and matches no hosts",
-                    "put the lower bound first");
+                    run.from(), run.to(), range + " is reversed and matches no hosts", "put the lower bound first");
         }
         return run;
     }
 
     /** Parses a number of up to 15 digits, or returns -1. */
     private static long number(String text) {
-        boolean digits =
-                !text.isEmpty()
-                        && text.length() <= 15
-                        && text.chars().allMatch(c -> c >= '0' && c <= '9');
+        boolean digits = !text.isEmpty() && text.length() <= 15 && text.chars().allMatch(c -> c >= '0' && c <= '9');
         return digits ? Long.parseLong(text) : -1;
     }
 }

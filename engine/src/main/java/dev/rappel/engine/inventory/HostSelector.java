@@ -19,8 +19,7 @@ final class HostSelector {
     private static final Set<String> IMPLICIT_GROUPS = Set.of(HostGroup.ALL, HostGroup.UNGROUPED);
 
     private static final int MAX_LISTED_GROUPS = 10;
-    private static final String SHOW_GROUPS =
-            "`rappel inventory -i INVENTORY --graph` shows the hosts of each group";
+    private static final String SHOW_GROUPS = "`rappel inventory -i INVENTORY --graph` shows the hosts of each group";
     private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1", "::1");
 
     private final Inventory inventory;
@@ -46,7 +45,10 @@ final class HostSelector {
                             ? Diagnostic.error(
                                             InventoryErrorCode.NOTHING_SELECTED,
                                             "the limit excludes all hosts of `" + pattern + "`",
-                                            limit.orElse(pattern).parts().getFirst().span())
+                                            limit.orElse(pattern)
+                                                    .parts()
+                                                    .getFirst()
+                                                    .span())
                                     .help(SHOW_GROUPS)
                             : Diagnostic.error(
                                             InventoryErrorCode.NOTHING_SELECTED,
@@ -87,20 +89,21 @@ final class HostSelector {
             return List.of(host.get());
         }
         Set<Host> found = new LinkedHashSet<>();
-        boolean known =
-                switch (part.names()) {
-                    case Names.Exactly(String name) -> exactly(name, found);
-                    case Names.Like(String glob) -> {
-                        NameGlob matcher = NameGlob.of(glob);
-                        yield like(matcher::matches, found);
-                    }
-                    case Names.Matching(String regex) -> matching(regex, part, found);
-                };
+        boolean known = switch (part.names()) {
+            case Names.Exactly(String name) -> exactly(name, found);
+            case Names.Like(String glob) -> {
+                NameGlob matcher = NameGlob.of(glob);
+                yield like(matcher::matches, found);
+            }
+            case Names.Matching(String regex) -> matching(regex, part, found);
+        };
         if (!known && found.isEmpty() && !part.text().equals(HostGroup.ALL)) {
             unknown.add(unknown(part));
         }
         List<Host> all = List.copyOf(found);
-        return part.positions().map(positions -> applySubscript(all, positions, part)).orElse(all);
+        return part.positions()
+                .map(positions -> applySubscript(all, positions, part))
+                .orElse(all);
     }
 
     private boolean exactly(String name, Set<Host> found) {
@@ -130,12 +133,9 @@ final class HostSelector {
             return like(matcher::matches, found);
         } catch (NameRegex.TooSlow e) {
             failed = true;
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_REGEX,
-                                    "`" + part.text() + "` takes too long to match",
-                                    part.span())
-                            .help("avoid nested quantifiers, such as `(a+)+`"));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.BAD_REGEX, "`" + part.text() + "` takes too long to match", part.span())
+                    .help("avoid nested quantifiers, such as `(a+)+`"));
             return true;
         }
     }
@@ -147,25 +147,23 @@ final class HostSelector {
         int first = positions.first() < 0 ? hosts.size() + positions.first() : positions.first();
         if (first < 0 || first >= hosts.size()) {
             failed |= positions.one();
-            String title =
-                    "`"
-                            + part.text()
-                            + "` has "
-                            + hosts.size()
-                            + (hosts.size() == 1 ? " host" : " hosts")
-                            + ", so there is no index "
-                            + positions.first();
+            String title = "`"
+                    + part.text()
+                    + "` has "
+                    + hosts.size()
+                    + (hosts.size() == 1 ? " host" : " hosts")
+                    + ", so there is no index "
+                    + positions.first();
             problems.add(
                     positions.one()
                             ? Diagnostic.error(InventoryErrorCode.BAD_POSITION, title, part.span())
-                                    .help(
-                                            "indexes start at 0, or at -1 from the end; to match the last character of a name, write `~"
-                                                    + part.text()
-                                                    + "["
-                                                    + positions.first()
-                                                    + "]$`")
-                            : Diagnostic.warning(
-                                    InventoryErrorCode.BAD_POSITION, title, part.span()));
+                                    .help("indexes start at 0, or at -1 from the end; to match the last character of"
+                                            + " a name, write `~"
+                                            + part.text()
+                                            + "["
+                                            + positions.first()
+                                            + "]$`")
+                            : Diagnostic.warning(InventoryErrorCode.BAD_POSITION, title, part.span()));
             return List.of();
         }
         int last = Math.min(positions.last().orElse(hosts.size() - 1), hosts.size() - 1);
@@ -173,13 +171,12 @@ final class HostSelector {
     }
 
     private Diagnostic unknown(Part part) {
-        Diagnostic diagnostic =
-                Diagnostic.warning(
-                        InventoryErrorCode.UNKNOWN_NAME,
-                        part.names() instanceof Names.Exactly
-                                ? "unknown host or group `" + part.text() + "`"
-                                : "no host or group matches `" + part.text() + "`",
-                        part.span());
+        Diagnostic diagnostic = Diagnostic.warning(
+                InventoryErrorCode.UNKNOWN_NAME,
+                part.names() instanceof Names.Exactly
+                        ? "unknown host or group `" + part.text() + "`"
+                        : "no host or group matches `" + part.text() + "`",
+                part.span());
         if (!(part.names() instanceof Names.Exactly(String name))) {
             return diagnostic;
         }
@@ -188,10 +185,9 @@ final class HostSelector {
         }
         List<String> known = new ArrayList<>(inventory.groupNames());
         known.addAll(inventory.hostNames());
-        List<String> close =
-                suggestions.closest(name, known).stream()
-                        .filter(suggestion -> !isNumbered(name, suggestion))
-                        .toList();
+        List<String> close = suggestions.closest(name, known).stream()
+                .filter(suggestion -> !isNumbered(name, suggestion))
+                .toList();
         for (String suggestion : close) {
             diagnostic = diagnostic.help("did you mean `" + suggestion + "`?");
         }
@@ -210,17 +206,17 @@ final class HostSelector {
 
     /** Adds help for the case that a playbook and the inventory use different names for a group. */
     private Diagnostic withGroups(Diagnostic diagnostic, String name) {
-        List<String> groups =
-                inventory.groupNames().stream().filter(g -> !IMPLICIT_GROUPS.contains(g)).toList();
+        List<String> groups = inventory.groupNames().stream()
+                .filter(g -> !IMPLICIT_GROUPS.contains(g))
+                .toList();
         return groups.isEmpty() || groups.size() > MAX_LISTED_GROUPS || name.contains(":")
                 ? diagnostic
                 : diagnostic
                         .note("the inventory's groups are " + String.join(", ", groups))
-                        .help(
-                                "to add this name as an alias, create a second inventory with `["
-                                        + name
-                                        + ":children]` followed by an existing group, such as `"
-                                        + groups.getFirst()
-                                        + "`, and pass it with another `-i`");
+                        .help("to add this name as an alias, create a second inventory with `["
+                                + name
+                                + ":children]` followed by an existing group, such as `"
+                                + groups.getFirst()
+                                + "`, and pass it with another `-i`");
     }
 }

@@ -22,26 +22,20 @@ final class IgnoredAnsibleConfig {
     private static final Pattern SETTING = Pattern.compile("(\\w+)\\s*=\\s*(.*?)\\s*");
 
     /** The inventory variables equivalent to each setting, with the recommended one first. */
-    private static final Map<String, List<String>> VARIABLES =
-            Map.of(
-                    "host_key_checking",
-                            List.of(
-                                    "ansible_host_key_checking",
-                                    "ansible_ssh_host_key_checking",
-                                    // An inventory that sets these usually configures host key
-                                    // checking there.
-                                    "ansible_ssh_common_args",
-                                    "ansible_ssh_args",
-                                    "ansible_ssh_extra_args"),
-                    "remote_user", List.of("ansible_user", "ansible_ssh_user"),
-                    "remote_port", List.of("ansible_port", "ansible_ssh_port"),
-                    "private_key_file",
-                            List.of("ansible_ssh_private_key_file", "ansible_private_key_file"),
-                    "ssh_args",
-                            List.of(
-                                    "ansible_ssh_common_args",
-                                    "ansible_ssh_args",
-                                    "ansible_ssh_extra_args"));
+    private static final Map<String, List<String>> VARIABLES = Map.of(
+            "host_key_checking",
+                    List.of(
+                            "ansible_host_key_checking",
+                            "ansible_ssh_host_key_checking",
+                            // An inventory that sets these usually configures host key
+                            // checking there.
+                            "ansible_ssh_common_args",
+                            "ansible_ssh_args",
+                            "ansible_ssh_extra_args"),
+            "remote_user", List.of("ansible_user", "ansible_ssh_user"),
+            "remote_port", List.of("ansible_port", "ansible_ssh_port"),
+            "private_key_file", List.of("ansible_ssh_private_key_file", "ansible_private_key_file"),
+            "ssh_args", List.of("ansible_ssh_common_args", "ansible_ssh_args", "ansible_ssh_extra_args"));
 
     /**
      * Matches the relevant {@code ssh_args}. Most only configure connection sharing, which does not
@@ -50,8 +44,7 @@ final class IgnoredAnsibleConfig {
     private static final Pattern RELEVANT_SSH_ARGS =
             Pattern.compile("(^|\\s)-[FJilpb]|Proxy|Identity|KnownHosts|HostKey|User|Port");
 
-    private static final Pattern OFF =
-            Pattern.compile("n|no|off|0|false|f", Pattern.CASE_INSENSITIVE);
+    private static final Pattern OFF = Pattern.compile("n|no|off|0|false|f", Pattern.CASE_INSENSITIVE);
 
     private record Setting(String name, String value, SourceSpan place) {}
 
@@ -76,11 +69,10 @@ final class IgnoredAnsibleConfig {
                     && !line.group(2).isEmpty()
                     && affectsConnections(line.group(1), line.group(2))) {
                 int start = source.lineStart(number);
-                settings.add(
-                        new Setting(
-                                line.group(1),
-                                line.group(2),
-                                source.span(start, start + line.group(1).length())));
+                settings.add(new Setting(
+                        line.group(1),
+                        line.group(2),
+                        source.span(start, start + line.group(1).length())));
             }
         }
     }
@@ -99,17 +91,15 @@ final class IgnoredAnsibleConfig {
         for (Setting setting : settings) {
             List<String> variables = VARIABLES.getOrDefault(setting.name, List.of());
             if (variables.stream().noneMatch(v -> vars.find(v).isPresent())) {
-                problems.add(
-                        Diagnostic.warning(
-                                        InventoryErrorCode.ANSIBLE_CONFIG,
-                                        "`" + setting.name + "` in " + NAME + " has no effect",
-                                        setting.place)
-                                .help(
-                                        "set `"
-                                                + variables.getFirst()
-                                                + "="
-                                                + setting.value
-                                                + "` under `[all:vars]` in the inventory"));
+                problems.add(Diagnostic.warning(
+                                InventoryErrorCode.ANSIBLE_CONFIG,
+                                "`" + setting.name + "` in " + NAME + " has no effect",
+                                setting.place)
+                        .help("set `"
+                                + variables.getFirst()
+                                + "="
+                                + setting.value
+                                + "` under `[all:vars]` in the inventory"));
             }
         }
     }

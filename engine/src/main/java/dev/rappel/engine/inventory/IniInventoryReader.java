@@ -20,8 +20,7 @@ import java.util.regex.Pattern;
  * under {@code [group:children]} and variables under {@code [group:vars]}.
  */
 final class IniInventoryReader {
-    private static final Pattern SECTION =
-            Pattern.compile("\\[([^:\\]\\s]+)(?::(\\w+))?\\]\\s*(?:#.*)?");
+    private static final Pattern SECTION = Pattern.compile("\\[([^:\\]\\s]+)(?::(\\w+))?\\]\\s*(?:#.*)?");
     private static final Pattern GROUP = Pattern.compile("([^:\\]\\s]+)\\s*(?:#.*)?");
 
     private enum State {
@@ -76,13 +75,8 @@ final class IniInventoryReader {
                 }
             }
         }
-        pending.forEach((name, waiting) ->
-                draft.undefined.add(
-                        new UndefinedGroups.Mention(
-                                name,
-                                waiting.place(),
-                                waiting.state() == State.VARS,
-                                waiting.parents())));
+        pending.forEach((name, waiting) -> draft.undefined.add(
+                new UndefinedGroups.Mention(name, waiting.place(), waiting.state() == State.VARS, waiting.parents())));
     }
 
     private SourceSpan stripped(int number) {
@@ -123,26 +117,12 @@ final class IniInventoryReader {
             hideLines();
             SourceSpan bad = line.part(section.start(2), section.end(2));
             Diagnostic unknown =
-                    Diagnostic.error(
-                            InventoryErrorCode.BAD_SECTION,
-                            "unknown section type `" + kind + "`",
-                            bad);
+                    Diagnostic.error(InventoryErrorCode.BAD_SECTION, "unknown section type `" + kind + "`", bad);
             problems.add(
                     isDigits(kind)
-                            ? unknown.help(
-                                    "write a host with a port without brackets: `"
-                                            + name
-                                            + ":"
-                                            + kind
-                                            + "`")
+                            ? unknown.help("write a host with a port without brackets: `" + name + ":" + kind + "`")
                             : unknown.help(
-                                    "write `["
-                                            + name
-                                            + "]`, `["
-                                            + name
-                                            + ":children]` or `["
-                                            + name
-                                            + ":vars]`"));
+                                    "write `[" + name + "]`, `[" + name + ":children]` or `[" + name + ":vars]`"));
             return;
         }
         if (!draft.hasGroup(name) && state == State.VARS && !pending.containsKey(name)) {
@@ -177,20 +157,16 @@ final class IniInventoryReader {
     private void badSection(SourceSpan line) {
         state = State.SKIP;
         String inner = line.text().substring(1, line.text().length() - 1);
-        Diagnostic bad =
-                Diagnostic.error(
-                        InventoryErrorCode.BAD_SECTION,
-                        "`" + line.text() + "` is not a valid section header",
-                        line);
+        Diagnostic bad = Diagnostic.error(
+                InventoryErrorCode.BAD_SECTION, "`" + line.text() + "` is not a valid section header", line);
         problems.add(
                 HostNameAndPort.isIpv6(inner)
                         ? bad.note("a line in brackets starts a section")
-                                .help(
-                                        "write the address without brackets: `"
-                                                + inner
-                                                + "`; brackets are only needed with a port: `["
-                                                + inner
-                                                + "]:22`")
+                                .help("write the address without brackets: `"
+                                        + inner
+                                        + "`; brackets are only needed with a port: `["
+                                        + inner
+                                        + "]:22`")
                         : bad.note("a header cannot contain spaces or more than one `:`")
                                 .help("write `[group]`, `[group:children]` or `[group:vars]`"));
     }
@@ -200,17 +176,15 @@ final class IniInventoryReader {
         if (split.unclosed().isPresent()) {
             hideLines();
             boolean quote = !split.unclosed().get().text().equals("\\");
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_HOST_LINE,
-                                    quote ? "unclosed quote" : "trailing backslash",
-                                    split.unclosed().get())
-                            .note(
-                                    "a host line is split by shell rules and cannot continue on the next line")
-                            .help(
-                                    quote
-                                            ? "close the quote on the same line, or escape it with a backslash"
-                                            : "remove it, or escape it with a second backslash"));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.BAD_HOST_LINE,
+                            quote ? "unclosed quote" : "trailing backslash",
+                            split.unclosed().get())
+                    .note("a host line is split by shell rules and cannot continue on the next line")
+                    .help(
+                            quote
+                                    ? "close the quote on the same line, or escape it with a backslash"
+                                    : "remove it, or escape it with a second backslash"));
             return;
         }
         HostLineSplitter.Word name = split.words().getFirst();
@@ -239,30 +213,25 @@ final class IniInventoryReader {
         int equals = word.text().indexOf('=');
         if (equals > 0) {
             SecretConnectionVariables.hide(
-                    word.text().substring(0, equals), word.part(equals + 1, word.text().length()));
+                    word.text().substring(0, equals),
+                    word.part(equals + 1, word.text().length()));
         }
     }
 
     private void cutWarning(HostLineSplitter split, SourceSpan cut) {
         HostLineSplitter.Word last = split.words().getLast();
         String value = last.text().substring(last.text().indexOf('=') + 1);
-        boolean secret =
-                SecretConnectionVariables.contains(
-                        last.text().substring(0, Math.max(0, last.text().indexOf('='))));
+        boolean secret = SecretConnectionVariables.contains(
+                last.text().substring(0, Math.max(0, last.text().indexOf('='))));
         if (secret) {
             source.hide(cut.start(), cut.end());
         }
-        problems.add(
-                Diagnostic.warning(
-                                InventoryErrorCode.HASH_IN_VALUE,
-                                "`#` starts a comment, so the rest is not part of the value",
-                                cut)
-                        .note(
-                                secret
-                                        ? "the secret ends before the `#`"
-                                        : "the value is `" + value + "`")
-                        .help(
-                                "quote the value to keep it (`name=\"a#b\"`), or put a space before the comment"));
+        problems.add(Diagnostic.warning(
+                        InventoryErrorCode.HASH_IN_VALUE,
+                        "`#` starts a comment, so the rest is not part of the value",
+                        cut)
+                .note(secret ? "the secret ends before the `#`" : "the value is `" + value + "`")
+                .help("quote the value to keep it (`name=\"a#b\"`), or put a space before the comment"));
     }
 
     /**
@@ -272,70 +241,53 @@ final class IniInventoryReader {
     private void badWord(HostLineSplitter split, HostLineSplitter.Word word, SourceSpan line) {
         List<HostLineSplitter.Word> words = split.words();
         int next = words.indexOf(word) + 1;
-        boolean spaceAroundEquals =
-                word.text().startsWith("=")
-                        || (next < words.size() && words.get(next).text().startsWith("="));
+        boolean spaceAroundEquals = word.text().startsWith("=")
+                || (next < words.size() && words.get(next).text().startsWith("="));
         String help;
         if (spaceAroundEquals) {
             help = "remove the spaces around `=`";
         } else if (word.text().startsWith(";")) {
             help = "`;` starts a comment only at the beginning of a line; use `#`";
         } else {
-            help =
-                    "write one host per line, and quote values that contain spaces: `name=\"two words\"`";
+            help = "write one host per line, and quote values that contain spaces: `name=\"two words\"`";
         }
-        HostLineSplitter.Word last =
-                spaceAroundEquals && next < words.size() ? words.getLast() : word;
+        HostLineSplitter.Word last = spaceAroundEquals && next < words.size() ? words.getLast() : word;
         hideLines();
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_HOST_LINE,
-                                "expected `name=value` after the host",
-                                line.source().span(word.span().start(), last.span().end()))
-                        .help(help));
+        problems.add(Diagnostic.error(
+                        InventoryErrorCode.BAD_HOST_LINE,
+                        "expected `name=value` after the host",
+                        line.source().span(word.span().start(), last.span().end()))
+                .help(help));
     }
 
-    private void hostVariable(
-            HostLineSplitter.Word word, List<DraftHost> hosts, Map<String, SourceSpan> seen) {
+    private void hostVariable(HostLineSplitter.Word word, List<DraftHost> hosts, Map<String, SourceSpan> seen) {
         int equals = word.text().indexOf('=');
         String name = word.text().substring(0, equals);
         String value = word.text().substring(equals + 1);
         SourceSpan place = word.part(0, equals);
         SourceSpan first = seen.putIfAbsent(name, place);
         if (first != null) {
-            problems.add(
-                    Diagnostic.warning(
-                                    InventoryErrorCode.SET_TWICE,
-                                    "`"
-                                            + name
-                                            + "` is set twice on this line; the last value is used",
-                                    place)
-                            .related(first, "first set here")
-                            .help("remove one of them"));
+            problems.add(Diagnostic.warning(
+                            InventoryErrorCode.SET_TWICE,
+                            "`" + name + "` is set twice on this line; the last value is used",
+                            place)
+                    .related(first, "first set here")
+                    .help("remove one of them"));
         }
         InventoryVariable variable =
                 variable(name, value, place, word.part(equals + 1, word.text().length()));
         hosts.forEach(host -> draft.set(host, variable));
     }
 
-    private InventoryVariable variable(
-            String name, String value, SourceSpan nameSpan, SourceSpan valueSpan) {
-        boolean broken =
-                (value.startsWith("[")
-                                && value.endsWith("]")
-                                && !HostNameAndPort.isInBrackets(value))
-                        || (value.startsWith("{")
-                                && value.endsWith("}")
-                                && !value.startsWith("{{")
-                                && !value.startsWith("{%"));
-        Value read =
-                PythonLiteral.literal(value)
-                        .orElseGet(() -> {
-                            if (broken && !SecretConnectionVariables.contains(name)) {
-                                problems.add(brokenLiteral(value, valueSpan));
-                            }
-                            return new Value.Text(value);
-                        });
+    private InventoryVariable variable(String name, String value, SourceSpan nameSpan, SourceSpan valueSpan) {
+        boolean broken = (value.startsWith("[") && value.endsWith("]") && !HostNameAndPort.isInBrackets(value))
+                || (value.startsWith("{") && value.endsWith("}") && !value.startsWith("{{") && !value.startsWith("{%"));
+        Value read = PythonLiteral.literal(value).orElseGet(() -> {
+            if (broken && !SecretConnectionVariables.contains(name)) {
+                problems.add(brokenLiteral(value, valueSpan));
+            }
+            return new Value.Text(value);
+        });
         VariableNameCheck.check(name, nameSpan, problems);
         SecretConnectionVariables.hide(name, valueSpan);
         return new InventoryVariable(name, SecretConnectionVariables.guard(name, read), nameSpan);
@@ -348,21 +300,16 @@ final class IniInventoryReader {
                                 + (value.startsWith("[") ? "list" : "mapping")
                                 + " but is read as a string",
                         place)
-                .note(
-                        "values are Python literals: quote nested strings, and use `True`, `False` and `None`")
-                .help(
-                        "write `['a', 1, True]` or `{'key': 'value'}`; on a host line, wrap the whole value in double quotes");
+                .note("values are Python literals: quote nested strings, and use `True`, `False` and `None`")
+                .help("write `['a', 1, True]` or `{'key': 'value'}`; on a host line, wrap the whole value in double"
+                        + " quotes");
     }
 
     private void child(SourceSpan line) {
         Matcher match = GROUP.matcher(line.text());
         if (!match.matches()) {
-            problems.add(
-                    Diagnostic.error(InventoryErrorCode.BAD_SECTION, "expected a group name", line)
-                            .help(
-                                    "under `["
-                                            + group.name
-                                            + ":children]`, list one group per line, without variables"));
+            problems.add(Diagnostic.error(InventoryErrorCode.BAD_SECTION, "expected a group name", line)
+                    .help("under `[" + group.name + ":children]`, list one group per line, without variables"));
             return;
         }
         String child = match.group(1);
@@ -382,16 +329,12 @@ final class IniInventoryReader {
         int equals = text.indexOf('=');
         String name = equals < 0 ? "" : text.substring(0, equals).strip();
         if (name.isEmpty()) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_VARIABLE_LINE,
-                                    "expected `name = value`",
-                                    line)
-                            .note("this line is in section `[" + group.name + ":vars]`")
-                            .help(
-                                    text.contains(":")
-                                            ? "use `=`, not `:`, between a name and its value"
-                                            : "hosts belong under `[" + group.name + "]`"));
+            problems.add(Diagnostic.error(InventoryErrorCode.BAD_VARIABLE_LINE, "expected `name = value`", line)
+                    .note("this line is in section `[" + group.name + ":vars]`")
+                    .help(
+                            text.contains(":")
+                                    ? "use `=`, not `:`, between a name and its value"
+                                    : "hosts belong under `[" + group.name + "]`"));
             return;
         }
         String rest = text.substring(equals + 1);
@@ -399,17 +342,13 @@ final class IniInventoryReader {
         int from = equals + 1 + rest.indexOf(value);
         SourceSpan place = line.part(from, from + value.length());
         InventoryVariable variable = variable(name, value, line.part(0, name.length()), place);
-        if (variable.value() instanceof Value.Text(String kept)
-                && kept.equals(value)
-                && value.contains(" #")) {
-            problems.add(
-                    Diagnostic.warning(
-                                    InventoryErrorCode.HASH_IN_VALUE,
-                                    "this `#` is part of the value",
-                                    place.part(value.indexOf(" #") + 1, value.length()))
-                            .note("in a `:vars` section, a comment must be on its own line")
-                            .help(
-                                    "move the comment to its own line, or quote the value to keep the `#`"));
+        if (variable.value() instanceof Value.Text(String kept) && kept.equals(value) && value.contains(" #")) {
+            problems.add(Diagnostic.warning(
+                            InventoryErrorCode.HASH_IN_VALUE,
+                            "this `#` is part of the value",
+                            place.part(value.indexOf(" #") + 1, value.length()))
+                    .note("in a `:vars` section, a comment must be on its own line")
+                    .help("move the comment to its own line, or quote the value to keep the `#`"));
         }
         draft.set(group, variable);
     }

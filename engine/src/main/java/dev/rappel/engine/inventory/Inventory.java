@@ -65,19 +65,11 @@ public final class Inventory {
         Map<String, VariableLayers.Layer> groupVars = new LinkedHashMap<>();
         draft.groups
                 .values()
-                .forEach(g ->
-                        put(
-                                groupVars,
-                                new VariableOrigin(VariableOrigin.Kind.GROUP, g.name),
-                                g.variables));
+                .forEach(g -> put(groupVars, new VariableOrigin(VariableOrigin.Kind.GROUP, g.name), g.variables));
         Map<String, VariableLayers.Layer> hostVars = new LinkedHashMap<>();
         draft.hosts
                 .values()
-                .forEach(h ->
-                        put(
-                                hostVars,
-                                new VariableOrigin(VariableOrigin.Kind.HOST, h.name),
-                                h.variables));
+                .forEach(h -> put(hostVars, new VariableOrigin(VariableOrigin.Kind.HOST, h.name), h.variables));
         List<GroupAndHostVarsReader.Found> files = new ArrayList<>();
         varsReaders.forEach(directory -> files.add(directory.read(members, files, draft.problems)));
         return new Inventory(members, groupVars, hostVars, files, List.of());
@@ -153,10 +145,8 @@ public final class Inventory {
         host.groups().forEach(group -> add(layers, groupVars, group));
         besideInventory.forEach(files -> files.addGroup(layers, HostGroup.ALL));
         besidePlaybook.forEach(files -> files.addGroup(layers, HostGroup.ALL));
-        besideInventory.forEach(
-                files -> host.groups().forEach(group -> files.addGroup(layers, group)));
-        besidePlaybook.forEach(
-                files -> host.groups().forEach(group -> files.addGroup(layers, group)));
+        besideInventory.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
+        besidePlaybook.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
         add(layers, hostVars, host.name());
         besideInventory.forEach(files -> files.addHost(layers, host.name()));
         besidePlaybook.forEach(files -> files.addHost(layers, host.name()));
@@ -173,10 +163,7 @@ public final class Inventory {
         return VariableLayers.of(layers);
     }
 
-    private static void add(
-            List<VariableLayers.Layer> layers,
-            Map<String, VariableLayers.Layer> known,
-            String name) {
+    private static void add(List<VariableLayers.Layer> layers, Map<String, VariableLayers.Layer> known, String name) {
         VariableLayers.Layer layer = known.get(name);
         if (layer != null) {
             layers.add(layer);
@@ -185,18 +172,16 @@ public final class Inventory {
 
     private static VariableLayers.Layer builtIn(Host host) {
         SourceSpan span = host.declared();
-        boolean address =
-                HostNameAndPort.isIpv4(host.name()) || HostNameAndPort.isIpv6(host.name());
+        boolean address = HostNameAndPort.isIpv4(host.name()) || HostNameAndPort.isIpv6(host.name());
         int dot = host.name().indexOf('.');
         String shortName = address || dot < 0 ? host.name() : host.name().substring(0, dot);
-        List<Value> groups = host.groups().stream().sorted().<Value>map(Value.Text::new).toList();
+        List<Value> groups =
+                host.groups().stream().sorted().<Value>map(Value.Text::new).toList();
         return VariableLayers.Layer.of(
                 new VariableOrigin(VariableOrigin.Kind.BUILT_IN, ""),
                 List.of(
-                        new InventoryVariable(
-                                "inventory_hostname", new Value.Text(host.name()), span),
-                        new InventoryVariable(
-                                "inventory_hostname_short", new Value.Text(shortName), span),
+                        new InventoryVariable("inventory_hostname", new Value.Text(host.name()), span),
+                        new InventoryVariable("inventory_hostname_short", new Value.Text(shortName), span),
                         new InventoryVariable("group_names", new Value.ListValue(groups), span)));
     }
 
@@ -208,8 +193,9 @@ public final class Inventory {
         }
         SequencedMap<String, Value> groups = new LinkedHashMap<>();
         for (HostGroup group : groups()) {
-            List<Value> names =
-                    hostsOf(group).stream().<Value>map(h -> new Value.Text(h.name())).toList();
+            List<Value> names = hostsOf(group).stream()
+                    .<Value>map(h -> new Value.Text(h.name()))
+                    .toList();
             groups.put(group.name(), new Value.ListValue(names));
         }
         Value.MapValue computed = new Value.MapValue(groups);

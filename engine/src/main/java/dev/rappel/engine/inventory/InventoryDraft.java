@@ -105,13 +105,10 @@ final class InventoryDraft {
                     || name.startsWith("&")
                     || name.startsWith("~")
                     || name.chars().anyMatch(c -> ",:*?[]\"' \t".indexOf(c) >= 0)) {
-                problems.add(
-                        Diagnostic.error(
-                                        InventoryErrorCode.BAD_GROUP_NAME,
-                                        "`" + name + "` is not a valid group name",
-                                        span)
-                                .note("it contains characters that are special in host patterns")
-                                .help("use letters, digits, `_`, `-` and `.`"));
+                problems.add(Diagnostic.error(
+                                InventoryErrorCode.BAD_GROUP_NAME, "`" + name + "` is not a valid group name", span)
+                        .note("it contains characters that are special in host patterns")
+                        .help("use letters, digits, `_`, `-` and `.`"));
             }
         }
         return group;
@@ -119,20 +116,14 @@ final class InventoryDraft {
 
     void child(DraftGroup parent, String child, SourceSpan span) {
         if (child.equals(HostGroup.ALL)) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.GROUP_CYCLE,
-                                    "`all` contains every group and cannot be a child of `"
-                                            + parent.name
-                                            + "`",
-                                    span)
-                            .help("remove it here"));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.GROUP_CYCLE,
+                            "`all` contains every group and cannot be a child of `" + parent.name + "`",
+                            span)
+                    .help("remove it here"));
         } else if (child.equals(parent.name)) {
             problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.GROUP_CYCLE,
-                                    "group `" + child + "` is its own child",
-                                    span)
+                    Diagnostic.error(InventoryErrorCode.GROUP_CYCLE, "group `" + child + "` is its own child", span)
                             .help("remove it here"));
         } else {
             parent.children.putIfAbsent(child, span);
@@ -146,21 +137,17 @@ final class InventoryDraft {
         entryCount++;
         HostNameAndPort split = HostNameAndPort.split(written);
         SourceSpan all = positions.at(0, written.length());
-        List<String> names =
-                switch (HostRange.expand(split.name(), MAX_HOSTS)) {
-                    case HostRange.Names found -> found.names();
-                    case HostRange.Invalid invalid -> {
-                        Diagnostic bad =
-                                Diagnostic.error(
-                                        invalid.code(),
-                                        invalid.title(),
-                                        positions.at(
-                                                split.from() + invalid.from(),
-                                                split.from() + invalid.to()));
-                        problems.add(invalid.help().isEmpty() ? bad : bad.help(invalid.help()));
-                        yield List.of();
-                    }
-                };
+        List<String> names = switch (HostRange.expand(split.name(), MAX_HOSTS)) {
+            case HostRange.Names found -> found.names();
+            case HostRange.Invalid invalid -> {
+                Diagnostic bad = Diagnostic.error(
+                        invalid.code(),
+                        invalid.title(),
+                        positions.at(split.from() + invalid.from(), split.from() + invalid.to()));
+                problems.add(invalid.help().isEmpty() ? bad : bad.help(invalid.help()));
+                yield List.of();
+            }
+        };
         if (names.isEmpty()) {
             return List.of();
         }
@@ -194,27 +181,20 @@ final class InventoryDraft {
     private void tooMany(SourceSpan span) {
         if (!limitReported) {
             limitReported = true;
-            problems.add(
-                    Diagnostic.error(
-                            InventoryErrorCode.TOO_LARGE,
-                            "the inventory has more than " + MAX_HOSTS + " hosts",
-                            span));
+            problems.add(Diagnostic.error(
+                    InventoryErrorCode.TOO_LARGE, "the inventory has more than " + MAX_HOSTS + " hosts", span));
         }
     }
 
     private static Diagnostic badName(String name, String reason, SourceSpan span) {
-        Diagnostic bad =
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_HOST_NAME,
-                                "`" + name + "` is not a valid host name",
-                                span)
-                        .note(reason);
+        Diagnostic bad = Diagnostic.error(
+                        InventoryErrorCode.BAD_HOST_NAME, "`" + name + "` is not a valid host name", span)
+                .note(reason);
         if (name.equals("---")) {
             return bad.help("this looks like YAML: give the file a `.yml` extension");
         }
         if (name.contains("=") && !name.startsWith("-")) {
-            return bad.help(
-                    "group variables belong under `[group:vars]`; a host line starts with the host name");
+            return bad.help("group variables belong under `[group:vars]`; a host line starts with the host name");
         }
         if (name.contains("@")) {
             return bad.help("set the user with a variable: `ansible_user=name`");
@@ -225,19 +205,14 @@ final class InventoryDraft {
         return bad;
     }
 
-    private Optional<InventoryVariable> port(
-            HostNameAndPort split, TextPositions positions, String written) {
+    private Optional<InventoryVariable> port(HostNameAndPort split, TextPositions positions, String written) {
         if (split.port().isEmpty()) {
             return Optional.empty();
         }
         SourceSpan span = positions.at(written.length() - split.port().length(), written.length());
         if (split.portNumber().isEmpty()) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_PORT,
-                                    "`" + split.port() + "` is not a port",
-                                    span)
-                            .help("a port is a number from 1 to 65535"));
+            problems.add(Diagnostic.error(InventoryErrorCode.BAD_PORT, "`" + split.port() + "` is not a port", span)
+                    .help("a port is a number from 1 to 65535"));
             return Optional.empty();
         }
         Value number = new Value.Int(split.portNumber().getAsInt());
@@ -249,14 +224,11 @@ final class InventoryDraft {
         if (known != null && known.value().equals(port.value())) {
             return;
         }
-        problems.add(
-                Diagnostic.warning(
-                                InventoryErrorCode.PORT_IGNORED,
-                                "this port of `" + host.name + "` is ignored",
-                                port.span())
-                        .related(host.declared, "first declared here")
-                        .note("a port after the name is only read where the host is first declared")
-                        .help("write `ansible_port=" + written(port.value()) + "`"));
+        problems.add(Diagnostic.warning(
+                        InventoryErrorCode.PORT_IGNORED, "this port of `" + host.name + "` is ignored", port.span())
+                .related(host.declared, "first declared here")
+                .note("a port after the name is only read where the host is first declared")
+                .help("write `ansible_port=" + written(port.value()) + "`"));
     }
 
     private static String written(Value value) {
@@ -276,17 +248,16 @@ final class InventoryDraft {
     }
 
     private void priority(DraftGroup group, InventoryVariable variable) {
-        String written = variable.value() instanceof Value.Scalar s ? s.written().strip() : "";
+        String written =
+                variable.value() instanceof Value.Scalar s ? s.written().strip() : "";
         try {
             group.priority = Integer.parseInt(written);
         } catch (NumberFormatException e) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_PRIORITY,
-                                    "the priority of group `" + group.name + "` is not a number",
-                                    variable.span())
-                            .help(
-                                    "use an integer; the higher priority wins, and the default is 1"));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.BAD_PRIORITY,
+                            "the priority of group `" + group.name + "` is not a number",
+                            variable.span())
+                    .help("use an integer; the higher priority wins, and the default is 1"));
         }
     }
 }

@@ -35,9 +35,7 @@ public final class InventoryReader {
             Set.of("group_vars", "host_vars", "vars_plugins", "artifacts", "credentials");
 
     private static final List<String> IGNORED_SUFFIXES =
-            List.of(
-                    ".pyc", ".pyo", ".swp", ".bak", "~", ".rpm", ".md", ".txt", ".rst", ".orig",
-                    ".cfg", ".retry");
+            List.of(".pyc", ".pyo", ".swp", ".bak", "~", ".rpm", ".md", ".txt", ".rst", ".orig", ".cfg", ".retry");
     private static final Set<String> YAML_EXTENSIONS = Set.of(".yml", ".yaml", ".json");
     private static final int MAX_DEPTH = 20;
 
@@ -45,11 +43,10 @@ public final class InventoryReader {
      * Matches text found only in inventories. Such a file is never skipped for having errors, or
      * its hosts would be lost.
      */
-    private static final Pattern INVENTORY_MARKER =
-            Pattern.compile(
-                    "^[ \\t]*+\\[[^]\\s]++][ \\t]*+(#.*)?$|\\bansible_\\w++[\"']?[ \\t]*+[=:]"
-                            + "|\\b(hosts|children|_meta)[\"']?[ \\t]*+:|^plugin[ \\t]*+:",
-                    Pattern.MULTILINE);
+    private static final Pattern INVENTORY_MARKER = Pattern.compile(
+            "^[ \\t]*+\\[[^]\\s]++][ \\t]*+(#.*)?$|\\bansible_\\w++[\"']?[ \\t]*+[=:]"
+                    + "|\\b(hosts|children|_meta)[\"']?[ \\t]*+:|^plugin[ \\t]*+:",
+            Pattern.MULTILINE);
 
     private final DiagnosticCollector problems;
     private final InventoryDraft draft;
@@ -115,21 +112,17 @@ public final class InventoryReader {
     /** Parses a path. An empty one is rejected, since it would resolve to the working directory. */
     private Optional<Path> path(String source) {
         if (source.isBlank()) {
-            problems.add(
-                    Diagnostic.error(InventoryErrorCode.NOT_FOUND, "empty inventory path")
-                            .note("the argument of `-i` is empty")
-                            .help("for the current directory, use `-i .`"));
+            problems.add(Diagnostic.error(InventoryErrorCode.NOT_FOUND, "empty inventory path")
+                    .note("the argument of `-i` is empty")
+                    .help("for the current directory, use `-i .`"));
             return Optional.empty();
         }
         try {
             return Optional.of(Path.of(source));
         } catch (InvalidPathException e) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.NOT_FOUND,
-                                    "`" + source + "` is not a valid path")
-                            .note("it contains characters that the current locale cannot encode")
-                            .help("run with `LC_ALL=C.UTF-8`"));
+            problems.add(Diagnostic.error(InventoryErrorCode.NOT_FOUND, "`" + source + "` is not a valid path")
+                    .note("it contains characters that the current locale cannot encode")
+                    .help("run with `LC_ALL=C.UTF-8`"));
             return Optional.empty();
         }
     }
@@ -140,14 +133,13 @@ public final class InventoryReader {
      */
     private void noHosts(String source) {
         String title = "no hosts found in `" + source + "`";
-        Diagnostic none =
-                draft.hosts.isEmpty()
-                        ? Diagnostic.error(InventoryErrorCode.NO_HOSTS, title)
-                        : Diagnostic.warning(InventoryErrorCode.NO_HOSTS, title);
+        Diagnostic none = draft.hosts.isEmpty()
+                ? Diagnostic.error(InventoryErrorCode.NO_HOSTS, title)
+                : Diagnostic.warning(InventoryErrorCode.NO_HOSTS, title);
         problems.add(
                 Files.isDirectory(Path.of(source))
-                        ? none.note(
-                                "in a directory, hidden files and names ending in .cfg, .bak, .txt, .md or ~ are skipped")
+                        ? none.note("in a directory, hidden files and names ending in .cfg, .bak, .txt, .md or ~ are"
+                                + " skipped")
                         : none.help("list one host per line"));
     }
 
@@ -159,16 +151,13 @@ public final class InventoryReader {
         for (InventoryDraft.DraftHost host : draft.hosts.values()) {
             InventoryDraft.DraftGroup group = draft.groups.get(host.name);
             if (group != null) {
-                Diagnostic both =
-                        Diagnostic.warning(
-                                        InventoryErrorCode.GROUP_AND_HOST,
-                                        "`" + host.name + "` is both a host and a group",
-                                        host.declared)
-                                .note("in a pattern, the name refers to the host");
+                Diagnostic both = Diagnostic.warning(
+                                InventoryErrorCode.GROUP_AND_HOST,
+                                "`" + host.name + "` is both a host and a group",
+                                host.declared)
+                        .note("in a pattern, the name refers to the host");
                 SourceSpan span = group.declared;
-                problems.add(
-                        (span == null ? both : both.related(span, "the group"))
-                                .help("rename one of them"));
+                problems.add((span == null ? both : both.related(span, "the group")).help("rename one of them"));
             }
         }
     }
@@ -189,10 +178,7 @@ public final class InventoryReader {
                 stop--;
             }
             if (start < stop) {
-                draft.hosts(
-                        text.substring(start, stop),
-                        TextPositions.of(list.span(start, stop)),
-                        group);
+                draft.hosts(text.substring(start, stop), TextPositions.of(list.span(start, stop)), group);
             }
             from = end + 1;
         }
@@ -200,10 +186,8 @@ public final class InventoryReader {
 
     private void readDirectory(Path directory, int depth) {
         if (depth > MAX_DEPTH) {
-            problems.add(
-                    Diagnostic.error(
-                            InventoryErrorCode.TOO_LARGE,
-                            "`" + DirectoryListing.shown(directory) + "` is nested too deeply"));
+            problems.add(Diagnostic.error(
+                    InventoryErrorCode.TOO_LARGE, "`" + DirectoryListing.shown(directory) + "` is nested too deeply"));
             return;
         }
         for (String name : DirectoryListing.of(directory, problems)) {
@@ -227,13 +211,10 @@ public final class InventoryReader {
     private void file(Path path, boolean named) {
         String extension = DirectoryListing.extension(String.valueOf(path.getFileName()));
         if (extension.equals(".toml")) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.KIND_REFUSED,
-                                    "`"
-                                            + DirectoryListing.shown(path)
-                                            + "` is TOML, which is not supported")
-                            .help(asYaml(path)));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.KIND_REFUSED,
+                            "`" + DirectoryListing.shown(path) + "` is TOML, which is not supported")
+                    .help(asYaml(path)));
             return;
         }
         if (!Files.exists(path) && !SourceTextReader.isFileDescriptor(path)) {
@@ -242,37 +223,25 @@ public final class InventoryReader {
         }
         if (isElfBinary(path)) {
             String name = DirectoryListing.shown(path);
-            problems.add(
-                    notRun(
-                            Diagnostic.error(InventoryErrorCode.KIND_REFUSED, isProgram(name)),
-                            name));
+            problems.add(notRun(Diagnostic.error(InventoryErrorCode.KIND_REFUSED, isProgram(name)), name));
             return;
         }
-        InventoryYamlParser.source(path, problems)
-                .ifPresent(source -> text(source, extension, named));
+        InventoryYamlParser.source(path, problems).ifPresent(source -> text(source, extension, named));
     }
 
     private void notFound(Path path) {
-        Diagnostic missing =
-                Diagnostic.error(
-                        InventoryErrorCode.NOT_FOUND,
-                        "inventory not found: `" + DirectoryListing.shown(path) + "`");
+        Diagnostic missing = Diagnostic.error(
+                InventoryErrorCode.NOT_FOUND, "inventory not found: `" + DirectoryListing.shown(path) + "`");
         Path parent = path.toAbsolutePath().getParent();
         if (parent != null && Files.isDirectory(parent)) {
-            Optional<String> close =
-                    DidYouMean.closest(
-                            String.valueOf(path.getFileName()),
-                            DirectoryListing.of(parent, new DiagnosticCollector()));
+            Optional<String> close = DidYouMean.closest(
+                    String.valueOf(path.getFileName()), DirectoryListing.of(parent, new DiagnosticCollector()));
             if (close.isPresent()) {
-                missing =
-                        missing.help(
-                                "did you mean `"
-                                        + DirectoryListing.shown(path.resolveSibling(close.get()))
-                                        + "`?");
+                missing = missing.help(
+                        "did you mean `" + DirectoryListing.shown(path.resolveSibling(close.get())) + "`?");
             }
         }
-        problems.add(
-                missing.help("for a host list, add a comma: `-i " + path.getFileName() + ",`"));
+        problems.add(missing.help("for a host list, add a comma: `-i " + path.getFileName() + ",`"));
     }
 
     private static String asYaml(Path path) {
@@ -300,35 +269,28 @@ public final class InventoryReader {
 
     private static Diagnostic notRun(Diagnostic program, String name) {
         return program.note("dynamic inventories are not run")
-                .help(
-                        "run it yourself and pass its output: `"
-                                + (name.contains("/") ? "" : "./")
-                                + name
-                                + " --list > hosts.json`, then `-i hosts.json`");
+                .help("run it yourself and pass its output: `"
+                        + (name.contains("/") ? "" : "./")
+                        + name
+                        + " --list > hosts.json`, then `-i hosts.json`");
     }
 
     private void text(SourceText source, String extension, boolean named) {
         if (source.text().startsWith("#!")) {
-            problems.add(
-                    notRun(
-                            Diagnostic.error(
-                                    InventoryErrorCode.KIND_REFUSED,
-                                    isProgram(source.name()),
-                                    source.span(0, 2)),
-                            source.name()));
+            problems.add(notRun(
+                    Diagnostic.error(InventoryErrorCode.KIND_REFUSED, isProgram(source.name()), source.span(0, 2)),
+                    source.name()));
         } else if (!named && isUnrelatedFile(source, extension)) {
-            problems.add(
-                    Diagnostic.warning(
-                                    InventoryErrorCode.KIND_REFUSED,
-                                    "`" + source.name() + "` is not an inventory and is skipped")
-                            .note("it defines no groups and has lines that are not hosts"));
+            problems.add(Diagnostic.warning(
+                            InventoryErrorCode.KIND_REFUSED,
+                            "`" + source.name() + "` is not an inventory and is skipped")
+                    .note("it defines no groups and has lines that are not hosts"));
         } else {
             read(source, extension, draft, named);
         }
     }
 
-    private static void read(
-            SourceText source, String extension, InventoryDraft into, boolean named) {
+    private static void read(SourceText source, String extension, InventoryDraft into, boolean named) {
         if (YAML_EXTENSIONS.contains(extension.toLowerCase(Locale.ROOT))
                 || (extension.isEmpty() && looksLikeYaml(source))) {
             YamlInventoryReader.read(source, into, named);

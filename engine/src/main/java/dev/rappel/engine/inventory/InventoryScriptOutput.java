@@ -49,17 +49,13 @@ final class InventoryScriptOutput {
     }
 
     static void refuse(SourceSpan place, DiagnosticCollector problems) {
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_STRUCTURE,
-                                "this is the output of an inventory script, but it lacks the host variables",
-                                place)
-                        .note(
-                                "without `_meta`, Ansible runs the script again for each host, with `--host NAME`")
-                        .help(
-                                "save the complete inventory: `ansible-inventory -i SCRIPT --list > hosts.json`")
-                        .help(
-                                "if the hosts have no variables, add `\"_meta\": {\"hostvars\": {}}`"));
+        problems.add(Diagnostic.error(
+                        InventoryErrorCode.BAD_STRUCTURE,
+                        "this is the output of an inventory script, but it lacks the host variables",
+                        place)
+                .note("without `_meta`, Ansible runs the script again for each host, with `--host NAME`")
+                .help("save the complete inventory: `ansible-inventory -i SCRIPT --list > hosts.json`")
+                .help("if the hosts have no variables, add `\"_meta\": {\"hostvars\": {}}`"));
     }
 
     private static Optional<YamlNode.Mapping> hostVariables(YamlNode.Mapping root) {
@@ -93,17 +89,16 @@ final class InventoryScriptOutput {
                 case "hosts" -> names(section.value()).forEach(name -> host(group, name));
                 case "children" -> names(section.value()).forEach(name -> child(group, name));
                 case "vars" ->
-                        mapping(section.value())
-                                .map(this::variables)
-                                .orElse(List.of())
-                                .forEach(variable -> draft.set(group, variable));
+                    mapping(section.value())
+                            .map(this::variables)
+                            .orElse(List.of())
+                            .forEach(variable -> draft.set(group, variable));
                 default ->
-                        draft.problems.add(
-                                Diagnostic.error(
-                                                InventoryErrorCode.UNKNOWN_KEY,
-                                                "unknown group key `" + section.key() + "`",
-                                                section.key().span())
-                                        .help("valid keys are `hosts`, `vars` and `children`"));
+                    draft.problems.add(Diagnostic.error(
+                                    InventoryErrorCode.UNKNOWN_KEY,
+                                    "unknown group key `" + section.key() + "`",
+                                    section.key().span())
+                            .help("valid keys are `hosts`, `vars` and `children`"));
             }
         }
     }
@@ -128,7 +123,9 @@ final class InventoryScriptOutput {
     private List<InventoryVariable> variables(YamlNode.Mapping vars) {
         return VariableFile.variables(
                 new YamlNode.Mapping(
-                        vars.entries().stream().map(InventoryScriptOutput::unmarked).toList(),
+                        vars.entries().stream()
+                                .map(InventoryScriptOutput::unmarked)
+                                .toList(),
                         vars.span()),
                 draft.problems);
     }
@@ -145,8 +142,8 @@ final class InventoryScriptOutput {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalar;
             case YamlNode.Sequence(var items, var span) ->
-                    new YamlNode.Sequence(
-                            items.stream().map(InventoryScriptOutput::unmarked).toList(), span);
+                new YamlNode.Sequence(
+                        items.stream().map(InventoryScriptOutput::unmarked).toList(), span);
             case YamlNode.Mapping(var entries, var span) -> {
                 if (entries.size() == 1
                         && TAG_KEYS.contains(entries.getFirst().key().text())
@@ -165,12 +162,11 @@ final class InventoryScriptOutput {
                 && list.items().stream().allMatch(YamlNode.Scalar.class::isInstance)) {
             return list.items().stream().map(YamlNode.Scalar.class::cast).toList();
         }
-        draft.problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_STRUCTURE,
-                                "expected a list of names",
-                                InventoryYamlParser.firstLine(node))
-                        .note("in a file with `_meta`, `hosts` and `children` must be lists"));
+        draft.problems.add(Diagnostic.error(
+                        InventoryErrorCode.BAD_STRUCTURE,
+                        "expected a list of names",
+                        InventoryYamlParser.firstLine(node))
+                .note("in a file with `_meta`, `hosts` and `children` must be lists"));
         return List.of();
     }
 }

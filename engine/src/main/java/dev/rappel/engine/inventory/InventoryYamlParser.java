@@ -61,17 +61,16 @@ final class InventoryYamlParser {
         if (value instanceof Value.Text || value instanceof Value.Secret) {
             return true;
         }
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.NAME_NOT_TEXT,
-                                "the name of "
-                                        + what
-                                        + " must be a string, but YAML reads `"
-                                        + key.text()
-                                        + "` as "
-                                        + kind(value),
-                                key.span())
-                        .help("put it in quotes: `\"" + key.text() + "\":`"));
+        problems.add(Diagnostic.error(
+                        InventoryErrorCode.NAME_NOT_TEXT,
+                        "the name of "
+                                + what
+                                + " must be a string, but YAML reads `"
+                                + key.text()
+                                + "` as "
+                                + kind(value),
+                        key.span())
+                .help("put it in quotes: `\"" + key.text() + "\":`"));
         return false;
     }
 

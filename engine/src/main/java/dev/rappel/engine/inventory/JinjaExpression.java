@@ -18,18 +18,15 @@ import java.util.regex.Pattern;
  */
 final class JinjaExpression {
     private static final Pattern TOKEN =
-            Pattern.compile(
-                    "\\s*(?:(?<text>'[^'\\\\]*'|\"[^\"\\\\]*\")|(?<number>\\d+)|(?<name>[A-Za-z_]\\w*)"
-                            + "|(?<sign>==|!=|[~+|.,()\\[\\]]))");
+            Pattern.compile("\\s*(?:(?<text>'[^'\\\\]*'|\"[^\"\\\\]*\")|(?<number>\\d+)|(?<name>[A-Za-z_]\\w*)"
+                    + "|(?<sign>==|!=|[~+|.,()\\[\\]]))");
 
-    private static final Pattern NUMBER =
-            Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+    private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
 
     private static final double MAX_EXACT_DOUBLE = 0x1p53;
 
     /** Jinja keywords, which cannot be used as names. */
-    private static final Set<String> KEYWORDS =
-            Set.of("if", "else", "and", "or", "not", "in", "is");
+    private static final Set<String> KEYWORDS = Set.of("if", "else", "and", "or", "not", "in", "is");
 
     /** Tokens that introduce a nested expression. */
     private static final Set<String> NESTING = Set.of("(", "[", "not", "else");
@@ -149,8 +146,7 @@ final class JinjaExpression {
     private static boolean isIn(Optional<Value> part, Optional<Value> whole) throws UnresolvedException {
         String text = written(part);
         return switch (bare(whole.orElseThrow(UnresolvedException::new))) {
-            case Value.ListValue(List<Value> items) ->
-                    items.contains(bare(part.orElseThrow(UnresolvedException::new)));
+            case Value.ListValue(List<Value> items) -> items.contains(bare(part.orElseThrow(UnresolvedException::new)));
             case Value.MapValue(var fields) -> fields.containsKey(text);
             case Value.Text(String all) -> all.contains(text);
             default -> throw new UnresolvedException();
@@ -179,8 +175,8 @@ final class JinjaExpression {
     }
 
     /** The result is undefined if an operand is, and secret if an operand is. */
-    private static Optional<Value> combine(
-            Optional<Value> left, Optional<Value> right, Operator operator) throws UnresolvedException {
+    private static Optional<Value> combine(Optional<Value> left, Optional<Value> right, Operator operator)
+            throws UnresolvedException {
         if (left.isEmpty() || right.isEmpty()) {
             return Optional.empty();
         }
@@ -192,8 +188,7 @@ final class JinjaExpression {
     }
 
     private static Value add(Value left, Value right) throws UnresolvedException {
-        if (left instanceof Value.Int(long augend, var _)
-                && right instanceof Value.Int(long addend, var _)) {
+        if (left instanceof Value.Int(long augend, var _) && right instanceof Value.Int(long addend, var _)) {
             try {
                 return new Value.Int(Math.addExact(augend, addend));
             } catch (ArithmeticException e) {
@@ -239,12 +234,11 @@ final class JinjaExpression {
                 value = filter(next(), value);
             } else if (accept("is")) {
                 boolean not = accept("not");
-                boolean defined =
-                        switch (next()) {
-                            case "defined" -> value.isPresent();
-                            case "undefined" -> value.isEmpty();
-                            default -> throw new UnresolvedException();
-                        };
+                boolean defined = switch (next()) {
+                    case "defined" -> value.isPresent();
+                    case "undefined" -> value.isEmpty();
+                    default -> throw new UnresolvedException();
+                };
                 value = truth(defined != not);
             } else {
                 return value;
@@ -280,15 +274,14 @@ final class JinjaExpression {
             };
         }
         String text = written(given);
-        Value made =
-                switch (name) {
-                    case "lower" -> new Value.Text(text.toLowerCase(Locale.ROOT));
-                    case "upper" -> new Value.Text(text.toUpperCase(Locale.ROOT));
-                    case "trim" -> new Value.Text(text.strip());
-                    case "string" -> new Value.Text(text);
-                    case "int" -> new Value.Int(toInt(given));
-                    default -> throw new UnresolvedException();
-                };
+        Value made = switch (name) {
+            case "lower" -> new Value.Text(text.toLowerCase(Locale.ROOT));
+            case "upper" -> new Value.Text(text.toUpperCase(Locale.ROOT));
+            case "trim" -> new Value.Text(text.strip());
+            case "string" -> new Value.Text(text);
+            case "int" -> new Value.Int(toInt(given));
+            default -> throw new UnresolvedException();
+        };
         return Optional.of(given instanceof Value.Secret ? new Value.Secret(made) : made);
     }
 
@@ -313,8 +306,9 @@ final class JinjaExpression {
         }
         return switch (bare(value.get())) {
             case Value.MapValue(var fields) -> Optional.ofNullable(fields.get(name));
-            case Value.ListValue(List<Value> items) when name.matches("\\d{1,6}") ->
-                    items.stream().skip(Integer.parseInt(name)).findFirst();
+            case Value.ListValue(List<Value> items)
+            when name.matches("\\d{1,6}") ->
+                items.stream().skip(Integer.parseInt(name)).findFirst();
             default -> throw new UnresolvedException();
         };
     }
@@ -356,8 +350,7 @@ final class JinjaExpression {
             name = written(conditional());
             expect("]");
         }
-        Optional<JinjaRenderer> other =
-                host.isPresent() ? renderer.of(written(host)) : Optional.empty();
+        Optional<JinjaRenderer> other = host.isPresent() ? renderer.of(written(host)) : Optional.empty();
         return other.isPresent() ? other.get().find(name) : Optional.empty();
     }
 

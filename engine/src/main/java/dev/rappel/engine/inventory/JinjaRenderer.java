@@ -78,9 +78,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
         if (value instanceof Value.Secret secret) {
             return new Value.Secret(rendered(secret.reveal()));
         }
-        return value instanceof Value.Text(String text) && isTemplate(text)
-                ? new JinjaText(text, this).value()
-                : value;
+        return value instanceof Value.Text(String text) && isTemplate(text) ? new JinjaText(text, this).value() : value;
     }
 
     /** Returns the rendered value of a variable on this host, or empty if it is undefined. */
@@ -90,7 +88,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
             return switch (name) {
                 case "groups" -> Optional.of(inventory.groupsValue());
                 case "inventory_dir" ->
-                        Optional.of(new Value.Text(inventoryDirectory().toString()));
+                    Optional.of(new Value.Text(inventoryDirectory().toString()));
                 default -> Optional.empty();
             };
         }
@@ -117,13 +115,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
                 ? Optional.of(this)
                 : inventory
                         .host(name)
-                        .map(other ->
-                                new JinjaRenderer(
-                                        inventory,
-                                        other,
-                                        inventory.vars(other),
-                                        environment,
-                                        lookups));
+                        .map(other -> new JinjaRenderer(inventory, other, inventory.vars(other), environment, lookups));
     }
 
     /** Returns the string, or throws if it exceeds the length limit. */

@@ -95,8 +95,7 @@ final class JinjaText {
             throw new JinjaExpression.UnresolvedException();
         }
         boolean open = emit;
-        boolean branchTaken =
-                open && JinjaExpression.isTrue(new JinjaExpression(condition, renderer).value());
+        boolean branchTaken = open && JinjaExpression.isTrue(new JinjaExpression(condition, renderer).value());
         while (true) {
             String end = renderBlock(out, branchTaken);
             open &= !branchTaken;
@@ -105,10 +104,7 @@ final class JinjaText {
             } else if (end.equals("else")) {
                 branchTaken = open;
             } else if (end.startsWith("elif ")) {
-                branchTaken =
-                        open
-                                && JinjaExpression.isTrue(
-                                        new JinjaExpression(end.substring(5), renderer).value());
+                branchTaken = open && JinjaExpression.isTrue(new JinjaExpression(end.substring(5), renderer).value());
             } else {
                 throw new JinjaExpression.UnresolvedException();
             }

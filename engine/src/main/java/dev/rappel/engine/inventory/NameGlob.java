@@ -125,7 +125,7 @@ final class NameGlob {
             case Piece.Any _ -> true;
             case Piece.One(int wanted) -> wanted == c;
             case Piece.Set(boolean not, List<int[]> ranges) ->
-                    not != ranges.stream().anyMatch(r -> r[0] <= c && c <= r[1]);
+                not != ranges.stream().anyMatch(r -> r[0] <= c && c <= r[1]);
         };
     }
 }

@@ -94,16 +94,15 @@ final class PythonLiteral {
             throw new NotALiteralException();
         }
         skipWhitespace();
-        Value value =
-                switch (peek()) {
-                    case '[' -> new Value.ListValue(items(']'));
-                    case '(' -> parenthesised();
-                    case '{' -> braced();
-                    case '+', '-' -> signed();
-                    case '\'', '"' -> strings();
-                    case '.' -> text.startsWith("...", at) ? ellipsis() : number(at);
-                    default -> Character.isDigit(peek()) ? number(at) : word();
-                };
+        Value value = switch (peek()) {
+            case '[' -> new Value.ListValue(items(']'));
+            case '(' -> parenthesised();
+            case '{' -> braced();
+            case '+', '-' -> signed();
+            case '\'', '"' -> strings();
+            case '.' -> text.startsWith("...", at) ? ellipsis() : number(at);
+            default -> Character.isDigit(peek()) ? number(at) : word();
+        };
         depth--;
         return value;
     }
@@ -213,10 +212,12 @@ final class PythonLiteral {
             boolean minus = text.charAt(begin) == '-';
             String written = text.substring(begin, at);
             return switch (inner) {
-                case Value.Int whole when !whole.written().startsWith("-") ->
-                        new Value.Int(minus ? -whole.number() : whole.number(), written);
-                case Value.Decimal decimal when !decimal.written().startsWith("-") ->
-                        new Value.Decimal(minus ? -decimal.number() : decimal.number(), written);
+                case Value.Int whole
+                when !whole.written().startsWith("-") ->
+                    new Value.Int(minus ? -whole.number() : whole.number(), written);
+                case Value.Decimal decimal
+                when !decimal.written().startsWith("-") ->
+                    new Value.Decimal(minus ? -decimal.number() : decimal.number(), written);
                 default -> throw new NotALiteralException();
             };
         }
@@ -289,10 +290,9 @@ final class PythonLiteral {
             while (prefix < text.length() && Character.isLetter(text.charAt(prefix))) {
                 prefix++;
             }
-            boolean another =
-                    prefix < text.length()
-                            && (text.charAt(prefix) == '\'' || text.charAt(prefix) == '"')
-                            && (prefix == at || isPrefix(text.substring(at, prefix)));
+            boolean another = prefix < text.length()
+                    && (text.charAt(prefix) == '\'' || text.charAt(prefix) == '"')
+                    && (prefix == at || isPrefix(text.substring(at, prefix)));
             if (!another) {
                 at = end;
                 return new Value.Text(joined.toString());

@@ -30,28 +30,24 @@ final class PythonNumber {
      * Parses the number at the given offset, unless an identifier character or a dot follows it.
      */
     static Optional<Found> at(String text, int begin) {
-        return prefixed(text, begin)
-                .or(() -> decimal(text, begin))
-                .filter(f -> ends(text, f.end()));
+        return prefixed(text, begin).or(() -> decimal(text, begin)).filter(f -> ends(text, f.end()));
     }
 
     private static boolean ends(String text, int end) {
         return end == text.length()
-                || !(Character.isUnicodeIdentifierPart(text.charAt(end))
-                        || text.charAt(end) == '.');
+                || !(Character.isUnicodeIdentifierPart(text.charAt(end)) || text.charAt(end) == '.');
     }
 
     private static Optional<Found> prefixed(String text, int begin) {
         if (begin + 2 >= text.length() || text.charAt(begin) != '0') {
             return Optional.empty();
         }
-        int radix =
-                switch (text.charAt(begin + 1)) {
-                    case 'x', 'X' -> 16;
-                    case 'o', 'O' -> 8;
-                    case 'b', 'B' -> 2;
-                    default -> 0;
-                };
+        int radix = switch (text.charAt(begin + 1)) {
+            case 'x', 'X' -> 16;
+            case 'o', 'O' -> 8;
+            case 'b', 'B' -> 2;
+            default -> 0;
+        };
         if (radix == 0) {
             return Optional.empty();
         }
@@ -89,8 +85,7 @@ final class PythonNumber {
         }
         String digits = text.substring(begin, end).replace("_", "");
         // Python rejects 0755 but accepts 00, and limits integer literals to 4300 digits.
-        boolean octalLooking =
-                !fraction && digits.length() > 1 && digits.startsWith("0") && !isZero(digits);
+        boolean octalLooking = !fraction && digits.length() > 1 && digits.startsWith("0") && !isZero(digits);
         return octalLooking || digits.length() > 4000
                 ? Optional.empty()
                 : Optional.of(new Found(digits, fraction ? 0 : 10, end));
@@ -106,13 +101,12 @@ final class PythonNumber {
         while (at < text.length()) {
             char c = text.charAt(at);
             boolean digit = c < 128 && Character.digit(c, radix) >= 0;
-            boolean underscore =
-                    c == '_'
-                            && at > from
-                            && at + 1 < text.length()
-                            && text.charAt(at - 1) != '_'
-                            && text.charAt(at + 1) < 128
-                            && Character.digit(text.charAt(at + 1), radix) >= 0;
+            boolean underscore = c == '_'
+                    && at > from
+                    && at + 1 < text.length()
+                    && text.charAt(at - 1) != '_'
+                    && text.charAt(at + 1) < 128
+                    && Character.digit(text.charAt(at + 1), radix) >= 0;
             if (!digit && !underscore) {
                 break;
             }

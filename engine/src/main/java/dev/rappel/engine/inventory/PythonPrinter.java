@@ -16,12 +16,11 @@ import java.util.Map;
  */
 final class PythonPrinter {
     /** Python sorts strings by code point, Java by UTF-16 code unit. */
-    static final Comparator<String> BY_CODE_POINTS =
-            (a, b) -> {
-                int[] left = a.codePoints().toArray();
-                int[] right = b.codePoints().toArray();
-                return Arrays.compare(left, right);
-            };
+    static final Comparator<String> BY_CODE_POINTS = (a, b) -> {
+        int[] left = a.codePoints().toArray();
+        int[] right = b.codePoints().toArray();
+        return Arrays.compare(left, right);
+    };
 
     private PythonPrinter() {}
 
@@ -137,8 +136,7 @@ final class PythonPrinter {
             return plain.indexOf('.') < 0 ? plain + ".0" : plain;
         }
         String digits = exact.unscaledValue().abs().toString();
-        String mantissa =
-                digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
+        String mantissa = digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
         return (exact.signum() < 0 ? "-" : "")
                 + mantissa
                 + "e"
@@ -191,24 +189,23 @@ final class PythonPrinter {
     private static void reprText(String text, StringBuilder out) {
         char quote = text.indexOf('\'') >= 0 && text.indexOf('"') < 0 ? '"' : '\'';
         out.append(quote);
-        text.codePoints()
-                .forEach(c -> {
-                    switch (c) {
-                        case '\n' -> out.append("\\n");
-                        case '\r' -> out.append("\\r");
-                        case '\t' -> out.append("\\t");
-                        case '\\' -> out.append("\\\\");
-                        default -> {
-                            if (c == quote) {
-                                out.append('\\').append(quote);
-                            } else if (c < ' ' || c == 0x7f) {
-                                out.append(String.format(Locale.ROOT, "\\x%02x", c));
-                            } else {
-                                out.appendCodePoint(c);
-                            }
-                        }
+        text.codePoints().forEach(c -> {
+            switch (c) {
+                case '\n' -> out.append("\\n");
+                case '\r' -> out.append("\\r");
+                case '\t' -> out.append("\\t");
+                case '\\' -> out.append("\\\\");
+                default -> {
+                    if (c == quote) {
+                        out.append('\\').append(quote);
+                    } else if (c < ' ' || c == 0x7f) {
+                        out.append(String.format(Locale.ROOT, "\\x%02x", c));
+                    } else {
+                        out.appendCodePoint(c);
                     }
-                });
+                }
+            }
+        });
         out.append(quote);
     }
 }

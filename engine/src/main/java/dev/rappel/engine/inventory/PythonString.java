@@ -47,12 +47,9 @@ final class PythonString {
     private Optional<Found> read() {
         while (at < text.length()) {
             if (text.startsWith(quote, at)) {
-                boolean valid =
-                        out.chars().allMatch(c -> !bytes || c < 128)
-                                && out.codePoints().noneMatch(PythonString::isSurrogate);
-                return valid
-                        ? Optional.of(new Found(out.toString(), bytes, at + quote.length()))
-                        : Optional.empty();
+                boolean valid = out.chars().allMatch(c -> !bytes || c < 128)
+                        && out.codePoints().noneMatch(PythonString::isSurrogate);
+                return valid ? Optional.of(new Found(out.toString(), bytes, at + quote.length())) : Optional.empty();
             }
             char c = text.charAt(at++);
             if (c != '\\') {

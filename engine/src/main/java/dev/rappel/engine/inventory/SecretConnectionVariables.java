@@ -12,23 +12,21 @@ import java.util.regex.Pattern;
  * they are defined.
  */
 final class SecretConnectionVariables {
-    private static final Set<String> NAMES =
-            Set.of(
-                    "ansible_password",
-                    "ansible_ssh_pass",
-                    "ansible_ssh_password",
-                    "ansible_become_password",
-                    "ansible_become_pass",
-                    "ansible_sudo_pass",
-                    "ansible_su_pass",
-                    "ansible_private_key_passphrase",
-                    "ansible_ssh_private_key_passphrase",
-                    "ansible_private_key",
-                    "ansible_ssh_private_key",
-                    "ansible_vault_password");
+    private static final Set<String> NAMES = Set.of(
+            "ansible_password",
+            "ansible_ssh_pass",
+            "ansible_ssh_password",
+            "ansible_become_password",
+            "ansible_become_pass",
+            "ansible_sudo_pass",
+            "ansible_su_pass",
+            "ansible_private_key_passphrase",
+            "ansible_ssh_private_key_passphrase",
+            "ansible_private_key",
+            "ansible_ssh_private_key",
+            "ansible_vault_password");
 
-    private static final Pattern ASSIGNED =
-            Pattern.compile("(ansible_[a-z_]++)[\"']?[ \\t]*+[:=][ \\t]*+");
+    private static final Pattern ASSIGNED = Pattern.compile("(ansible_[a-z_]++)[\"']?[ \\t]*+[:=][ \\t]*+");
 
     private SecretConnectionVariables() {}
 
@@ -56,9 +54,7 @@ final class SecretConnectionVariables {
         while (found.find()) {
             if (NAMES.contains(found.group(1))) {
                 int end = found.end();
-                while (end < text.length()
-                        && text.charAt(end) != '\n'
-                        && text.charAt(end) != '\r') {
+                while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
                     end++;
                 }
                 source.hide(found.end(), end);
@@ -67,8 +63,6 @@ final class SecretConnectionVariables {
     }
 
     static Value guard(String name, Value value) {
-        return NAMES.contains(name) && !(value instanceof Value.Secret)
-                ? new Value.Secret(value)
-                : value;
+        return NAMES.contains(name) && !(value instanceof Value.Secret) ? new Value.Secret(value) : value;
     }
 }

@@ -31,36 +31,32 @@ final class UndefinedGroups {
      * Links the groups that were eventually defined and reports the rest. Call after the last file.
      */
     void resolve(InventoryDraft draft) {
-        Set<String> missing =
-                mentions.stream()
-                        .map(Mention::name)
-                        .filter(name -> !draft.defines(name))
-                        .collect(Collectors.toSet());
+        Set<String> missing = mentions.stream()
+                .map(Mention::name)
+                .filter(name -> !draft.defines(name))
+                .collect(Collectors.toSet());
         for (Mention mention : mentions) {
             if (missing.contains(mention.name())) {
                 report(mention, missing, draft);
             } else {
-                mention.parents()
-                        .forEach(parent -> draft.child(parent, mention.name(), mention.place()));
+                mention.parents().forEach(parent -> draft.child(parent, mention.name(), mention.place()));
             }
         }
     }
 
     private static void report(Mention mention, Set<String> missing, InventoryDraft draft) {
         String name = mention.name();
-        Diagnostic undefined =
-                Diagnostic.error(
-                        InventoryErrorCode.UNDEFINED_GROUP,
-                        mention.variables()
-                                ? "variables are set for group `" + name + "`, which is not defined"
-                                : "undefined group `" + name + "`",
-                        mention.place());
+        Diagnostic undefined = Diagnostic.error(
+                InventoryErrorCode.UNDEFINED_GROUP,
+                mention.variables()
+                        ? "variables are set for group `" + name + "`, which is not defined"
+                        : "undefined group `" + name + "`",
+                mention.place());
         for (String close : draft.names.closest(name, draft.groups.keySet())) {
             if (!missing.contains(close)) {
                 undefined = undefined.help("did you mean `" + close + "`?");
             }
         }
-        draft.problems.add(
-                undefined.help("define it with `[" + name + "]`, in this or another file"));
+        draft.problems.add(undefined.help("define it with `[" + name + "]`, in this or another file"));
     }
 }

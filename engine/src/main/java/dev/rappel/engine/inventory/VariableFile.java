@@ -50,30 +50,23 @@ public final class VariableFile {
 
     /** Downgrades a duplicate key to a warning. Ansible only warns, so many projects have one. */
     private static Diagnostic tolerateDuplicateKey(Diagnostic found) {
-        return found.code() == YamlErrorCode.DUPLICATE_KEY
-                ? found.asWarning().note("the last value is used")
-                : found;
+        return found.code() == YamlErrorCode.DUPLICATE_KEY ? found.asWarning().note("the last value is used") : found;
     }
 
     private static List<InventoryVariable> reportNotMapping(
             SourceText source, YamlNode node, DiagnosticCollector problems) {
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_VARS_FILE,
-                                "`" + source.name() + "` is not a variable file",
-                                InventoryYamlParser.firstLine(node))
-                        .note(
-                                "a variable file must be a mapping, but this is "
-                                        + (node instanceof YamlNode.Sequence
-                                                ? "a list"
-                                                : "a single value"))
-                        .help("write one `name: value` per line"));
+        problems.add(Diagnostic.error(
+                        InventoryErrorCode.BAD_VARS_FILE,
+                        "`" + source.name() + "` is not a variable file",
+                        InventoryYamlParser.firstLine(node))
+                .note("a variable file must be a mapping, but this is "
+                        + (node instanceof YamlNode.Sequence ? "a list" : "a single value"))
+                .help("write one `name: value` per line"));
         return List.of();
     }
 
     /** Converts the entries of a mapping to variables, and reports names that are not strings. */
-    static List<InventoryVariable> variables(
-            YamlNode.Mapping mapping, DiagnosticCollector problems) {
+    static List<InventoryVariable> variables(YamlNode.Mapping mapping, DiagnosticCollector problems) {
         List<InventoryVariable> variables = new ArrayList<>();
         for (YamlNode.Entry entry : mapping.entries()) {
             if (!InventoryYamlParser.isText(entry.key(), "a variable", problems)) {
@@ -82,12 +75,10 @@ public final class VariableFile {
             String name = entry.key().text();
             VariableNameCheck.check(name, entry.key().span(), problems);
             SecretConnectionVariables.hide(name, entry.value().span());
-            variables.add(
-                    new InventoryVariable(
-                            name,
-                            SecretConnectionVariables.guard(
-                                    name, InventoryYamlParser.value(entry.value())),
-                            entry.key().span()));
+            variables.add(new InventoryVariable(
+                    name,
+                    SecretConnectionVariables.guard(name, InventoryYamlParser.value(entry.value())),
+                    entry.key().span()));
         }
         return variables;
     }

@@ -103,9 +103,7 @@ public final class VariableLayers {
     public SequencedMap<String, Definition> all() {
         SequencedMap<String, Definition> merged = new LinkedHashMap<>();
         for (Layer layer : layers) {
-            layer.variables()
-                    .values()
-                    .forEach(v -> merged.put(v.name(), new Definition(layer.origin(), v)));
+            layer.variables().values().forEach(v -> merged.put(v.name(), new Definition(layer.origin(), v)));
         }
         return merged;
     }

@@ -26,15 +26,13 @@ public final class VaultDetector {
         if (!source.text().startsWith(HEADER)) {
             return true;
         }
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.ENCRYPTED,
-                                "`" + source.name() + "` is encrypted with ansible-vault",
-                                source.span(0, HEADER.length() - 1))
-                        .note("encrypted files are not supported")
-                        .help(
-                                "decrypt it (`ansible-vault decrypt`) into a file that only you can read,"
-                                        + " and mark its secrets with `!secret`"));
+        problems.add(Diagnostic.error(
+                        InventoryErrorCode.ENCRYPTED,
+                        "`" + source.name() + "` is encrypted with ansible-vault",
+                        source.span(0, HEADER.length() - 1))
+                .note("encrypted files are not supported")
+                .help("decrypt it (`ansible-vault decrypt`) into a file that only you can read,"
+                        + " and mark its secrets with `!secret`"));
         return false;
     }
 
@@ -44,17 +42,13 @@ public final class VaultDetector {
      */
     public static Optional<Diagnostic> inFile(Path file, SourceSpan span) {
         return isEncrypted(file)
-                ? Optional.of(
-                        Diagnostic.error(
-                                        InventoryErrorCode.ENCRYPTED,
-                                        "`" + file + "` is encrypted with ansible-vault",
-                                        span)
-                                .note("the host would receive it still encrypted")
-                                .help(
-                                        "decrypt it into a file that only you can read:"
-                                                + " `ansible-vault decrypt --output FILE "
-                                                + file
-                                                + "`"))
+                ? Optional.of(Diagnostic.error(
+                                InventoryErrorCode.ENCRYPTED, "`" + file + "` is encrypted with ansible-vault", span)
+                        .note("the host would receive it still encrypted")
+                        .help("decrypt it into a file that only you can read:"
+                                + " `ansible-vault decrypt --output FILE "
+                                + file
+                                + "`"))
                 : Optional.empty();
     }
 
@@ -76,8 +70,7 @@ public final class VaultDetector {
             case Value.Secret secret -> isIn(secret.reveal());
             case Value.Text(String text) -> text.startsWith(HEADER);
             case Value.ListValue(List<Value> items) -> items.stream().anyMatch(VaultDetector::isIn);
-            case Value.MapValue fields ->
-                    fields.fields().values().stream().anyMatch(VaultDetector::isIn);
+            case Value.MapValue fields -> fields.fields().values().stream().anyMatch(VaultDetector::isIn);
             case Value.Scalar _, Value.Nothing _ -> false;
         };
     }

@@ -42,50 +42,35 @@ final class YamlInventoryReader {
 
     private void root(SourceText source, YamlNode node) {
         if (!named && isUnrelatedFile(node)) {
-            problems.add(
-                    Diagnostic.warning(
-                                    InventoryErrorCode.KIND_REFUSED,
-                                    "`" + source.name() + "` is not an inventory and is skipped",
-                                    InventoryYamlParser.firstLine(node))
-                            .note("it has no `hosts`, `children` or `vars` key"));
+            problems.add(Diagnostic.warning(
+                            InventoryErrorCode.KIND_REFUSED,
+                            "`" + source.name() + "` is not an inventory and is skipped",
+                            InventoryYamlParser.firstLine(node))
+                    .note("it has no `hosts`, `children` or `vars` key"));
             return;
         }
         if (!(node instanceof YamlNode.Mapping mapping)) {
-            if (!(node instanceof YamlNode.Scalar scalar
-                    && InventoryYamlParser.isNothing(scalar))) {
-                problems.add(
-                        Diagnostic.error(
-                                        InventoryErrorCode.BAD_STRUCTURE,
-                                        "a YAML inventory must be a mapping of groups",
-                                        InventoryYamlParser.firstLine(node))
-                                .note(
-                                        "this is "
-                                                + (node instanceof YamlNode.Sequence
-                                                        ? "a list"
-                                                        : "a string"))
-                                .help(
-                                        "write `all:`, then `hosts:` under it, then one host per line"));
+            if (!(node instanceof YamlNode.Scalar scalar && InventoryYamlParser.isNothing(scalar))) {
+                problems.add(Diagnostic.error(
+                                InventoryErrorCode.BAD_STRUCTURE,
+                                "a YAML inventory must be a mapping of groups",
+                                InventoryYamlParser.firstLine(node))
+                        .note("this is " + (node instanceof YamlNode.Sequence ? "a list" : "a string"))
+                        .help("write `all:`, then `hosts:` under it, then one host per line"));
             }
             return;
         }
         Optional<YamlNode.Entry> plugin = mapping.entry("plugin");
         if (plugin.isPresent() && !(plugin.get().value() instanceof YamlNode.Mapping)) {
-            String name =
-                    plugin.get().value() instanceof YamlNode.Scalar scalar
-                            ? scalar.text()
-                            : "of Ansible";
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.KIND_REFUSED,
-                                    "this is the configuration of the inventory plugin `"
-                                            + name
-                                            + "`",
-                                    plugin.get().key().span())
-                            .note("Ansible inventory plugins are not supported")
-                            .help(
-                                    "export the plugin's result: `ansible-inventory -i "
-                                            + (named ? source.name() : directoryOf(source))
-                                            + " --list --export --yaml > hosts.yml`"));
+            String name = plugin.get().value() instanceof YamlNode.Scalar scalar ? scalar.text() : "of Ansible";
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.KIND_REFUSED,
+                            "this is the configuration of the inventory plugin `" + name + "`",
+                            plugin.get().key().span())
+                    .note("Ansible inventory plugins are not supported")
+                    .help("export the plugin's result: `ansible-inventory -i "
+                            + (named ? source.name() : directoryOf(source))
+                            + " --list --export --yaml > hosts.yml`"));
             return;
         }
         if (InventoryScriptOutput.isIn(mapping)) {
@@ -117,17 +102,14 @@ final class YamlInventoryReader {
     private static boolean isUnrelatedFile(YamlNode node) {
         return switch (node) {
             case YamlNode.Mapping mapping ->
-                    mapping.entry("plugin").isEmpty()
-                            && mapping.entries().stream()
-                                    .noneMatch(e ->
-                                            e.value() instanceof YamlNode.Mapping body
-                                                    && GROUP_KEYS.stream()
-                                                            .anyMatch(
-                                                                    w -> body.entry(w).isPresent()))
-                            && mapping.entries().stream()
-                                    .anyMatch(e ->
-                                            e.value() instanceof YamlNode.Scalar scalar
-                                                    && !InventoryYamlParser.isNothing(scalar));
+                mapping.entry("plugin").isEmpty()
+                        && mapping.entries().stream()
+                                .noneMatch(e -> e.value() instanceof YamlNode.Mapping body
+                                        && GROUP_KEYS.stream()
+                                                .anyMatch(w -> body.entry(w).isPresent()))
+                        && mapping.entries().stream()
+                                .anyMatch(e -> e.value() instanceof YamlNode.Scalar scalar
+                                        && !InventoryYamlParser.isNothing(scalar));
             case YamlNode.Sequence _ -> true;
             case YamlNode.Scalar _ -> false;
         };
@@ -140,7 +122,8 @@ final class YamlInventoryReader {
     private static boolean holdsAnchors(YamlNode.Entry entry) {
         return entry.key().text().startsWith("x-")
                 && !(entry.value() instanceof YamlNode.Mapping body
-                        && (body.entry("hosts").isPresent() || body.entry("children").isPresent()));
+                        && (body.entry("hosts").isPresent()
+                                || body.entry("children").isPresent()));
     }
 
     /** Whether a group is empty or has only variables. Its hosts may be in another file. */
@@ -161,15 +144,11 @@ final class YamlInventoryReader {
                     .filter(section -> !holdsAnchors(section))
                     .forEach(section -> section(group, section));
         } else if (!isNothing(entry.value())) {
-            problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_STRUCTURE,
-                                    "group `" + group.name + "` must be a mapping",
-                                    InventoryYamlParser.firstLine(entry.value()))
-                            .help(
-                                    "write `hosts:`, `vars:` or `children:` below `"
-                                            + group.name
-                                            + ":`"));
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.BAD_STRUCTURE,
+                            "group `" + group.name + "` must be a mapping",
+                            InventoryYamlParser.firstLine(entry.value()))
+                    .help("write `hosts:`, `vars:` or `children:` below `" + group.name + ":`"));
         }
         return Optional.of(group);
     }
@@ -177,19 +156,17 @@ final class YamlInventoryReader {
     private void section(DraftGroup group, YamlNode.Entry section) {
         String sectionName = section.key().text();
         if (!GROUP_KEYS.contains(sectionName)) {
-            Diagnostic unknown =
-                    Diagnostic.error(
-                                    InventoryErrorCode.UNKNOWN_KEY,
-                                    "unknown group key `" + sectionName + "`",
-                                    section.key().span())
-                            .note("its content would be ignored");
+            Diagnostic unknown = Diagnostic.error(
+                            InventoryErrorCode.UNKNOWN_KEY,
+                            "unknown group key `" + sectionName + "`",
+                            section.key().span())
+                    .note("its content would be ignored");
             for (String close : draft.names.closest(sectionName, GROUP_KEYS)) {
                 unknown = unknown.help("did you mean `" + close + "`?");
             }
-            boolean nested =
-                    section.value() instanceof YamlNode.Mapping inner
-                            && inner.entries().stream()
-                                    .anyMatch(e -> GROUP_KEYS.contains(e.key().text()));
+            boolean nested = section.value() instanceof YamlNode.Mapping inner
+                    && inner.entries().stream()
+                            .anyMatch(e -> GROUP_KEYS.contains(e.key().text()));
             problems.add(
                     nested
                             ? unknown.help("a nested group belongs under `children:`")
@@ -199,46 +176,39 @@ final class YamlInventoryReader {
         switch (section.value()) {
             case YamlNode.Mapping mapping -> entries(group, sectionName, mapping);
             case YamlNode.Scalar scalar when InventoryYamlParser.isNothing(scalar) -> {}
-            case YamlNode.Scalar scalar when !sectionName.equals("vars") ->
-                    entry(
-                            group,
-                            sectionName,
-                            new YamlNode.Entry(
-                                    scalar,
-                                    new YamlNode.Scalar(
-                                            "", YamlNode.Style.PLAIN, false, scalar.span())));
+            case YamlNode.Scalar scalar
+            when !sectionName.equals("vars") ->
+                entry(
+                        group,
+                        sectionName,
+                        new YamlNode.Entry(
+                                scalar, new YamlNode.Scalar("", YamlNode.Style.PLAIN, false, scalar.span())));
             case YamlNode.Scalar scalar -> reportInvalidSection(group, sectionName, scalar);
             case YamlNode.Sequence sequence -> reportInvalidSection(group, sectionName, sequence);
         }
     }
 
     private void reportInvalidSection(DraftGroup group, String sectionName, YamlNode node) {
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_STRUCTURE,
-                                "`"
-                                        + sectionName
-                                        + "` of group `"
-                                        + group.name
-                                        + "` must be a mapping, not "
-                                        + (node instanceof YamlNode.Sequence
-                                                ? "a list"
-                                                : "a single value"),
-                                InventoryYamlParser.firstLine(node))
-                        .help(
-                                switch (sectionName) {
-                                    case "hosts" ->
-                                            "write `web1:` instead of `- web1`, one host per line";
-                                    case "vars" -> "write `name: value` instead of `- name: value`";
-                                    default ->
-                                            "write `web:` instead of `- web`, one group per line";
-                                }));
+        problems.add(Diagnostic.error(
+                        InventoryErrorCode.BAD_STRUCTURE,
+                        "`"
+                                + sectionName
+                                + "` of group `"
+                                + group.name
+                                + "` must be a mapping, not "
+                                + (node instanceof YamlNode.Sequence ? "a list" : "a single value"),
+                        InventoryYamlParser.firstLine(node))
+                .help(
+                        switch (sectionName) {
+                            case "hosts" -> "write `web1:` instead of `- web1`, one host per line";
+                            case "vars" -> "write `name: value` instead of `- name: value`";
+                            default -> "write `web:` instead of `- web`, one group per line";
+                        }));
     }
 
     private void entries(DraftGroup group, String sectionName, YamlNode.Mapping mapping) {
         if (sectionName.equals("vars")) {
-            VariableFile.variables(mapping, problems)
-                    .forEach(variable -> draft.set(group, variable));
+            VariableFile.variables(mapping, problems).forEach(variable -> draft.set(group, variable));
         } else {
             mapping.entries().forEach(e -> entry(group, sectionName, e));
         }
@@ -246,7 +216,9 @@ final class YamlInventoryReader {
 
     private void entry(DraftGroup group, String sectionName, YamlNode.Entry entry) {
         if (sectionName.equals("children")) {
-            group(entry).ifPresent(child -> draft.child(group, child.name, entry.key().span()));
+            group(entry)
+                    .ifPresent(
+                            child -> draft.child(group, child.name, entry.key().span()));
         } else {
             host(group, entry);
         }
@@ -270,12 +242,11 @@ final class YamlInventoryReader {
     }
 
     private void reportInvalidHost(YamlNode.Scalar key, YamlNode value) {
-        problems.add(
-                Diagnostic.error(
-                                InventoryErrorCode.BAD_STRUCTURE,
-                                "the variables of host `" + key.text() + "` must be a mapping",
-                                InventoryYamlParser.firstLine(value))
-                        .help("write indented `name: value` lines under `" + key.text() + ":`"));
+        problems.add(Diagnostic.error(
+                        InventoryErrorCode.BAD_STRUCTURE,
+                        "the variables of host `" + key.text() + "` must be a mapping",
+                        InventoryYamlParser.firstLine(value))
+                .help("write indented `name: value` lines under `" + key.text() + ":`"));
     }
 
     private static boolean isNothing(YamlNode node) {

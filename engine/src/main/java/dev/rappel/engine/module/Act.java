@@ -66,8 +66,7 @@ public record Act(
 
     /** Returns a copy with its effects replaced. */
     public Act having(List<? extends Effect> known) {
-        return new Act(
-                kind, subject, place, description, difference, disrupts, steps, List.copyOf(known));
+        return new Act(kind, subject, place, description, difference, disrupts, steps, List.copyOf(known));
     }
 
     /** Returns this act with more effects; it {@link #disrupts} if one is a {@link Disruption}. */

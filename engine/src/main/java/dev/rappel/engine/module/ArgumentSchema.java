@@ -76,8 +76,7 @@ public final class ArgumentSchema<A extends Record> {
                         .toList());
     }
 
-    private static DeclaredArgument argument(
-            RecordSchema.Component component, RecordComponent part) {
+    private static DeclaredArgument argument(RecordSchema.Component component, RecordComponent part) {
         InterpretedAs means = part.getAnnotation(InterpretedAs.class);
         return new DeclaredArgument(
                 component.name(),

@@ -21,8 +21,7 @@ public final class FileStatusBatch {
      * Paths that need no escaping in the output. Kernel pseudo-files are excluded, because reading
      * them can block.
      */
-    private static final Pattern PATH =
-            Pattern.compile("(?!/(?:proc|sys|dev)/)/[A-Za-z0-9/._+-]{1,1000}");
+    private static final Pattern PATH = Pattern.compile("(?!/(?:proc|sys|dev)/)/[A-Za-z0-9/._+-]{1,1000}");
 
     /** Keeps the command well below the argument length limit. */
     private static final int MAX_FILES = 500;
@@ -34,37 +33,30 @@ public final class FileStatusBatch {
 
     /** Returns shell code that sets the variable, or "" if batching gains nothing. */
     public static String ask(List<Script> scripts) {
-        List<String> paths =
-                scripts.stream()
-                        .filter(script -> script.text().contains(VARIABLE))
-                        .flatMap(script -> script.parameters().stream().limit(1))
-                        .flatMap(path ->
-                                path instanceof Value.Text(String text)
-                                        ? Stream.of(text)
-                                        : Stream.of())
-                        .filter(path -> PATH.matcher(path).matches())
-                        .distinct()
-                        .limit(MAX_FILES)
-                        .toList();
-        return paths.size() < 2
-                ? ""
-                : """
-                %s="
-                $(
-                exec 2>/dev/null
-                s=$(stat -c '%%n %%u:%%g:%%f:%%s:%%U:%%G' -- %s)
-                printf '%%s\\n' "$s"
-                IFS='
-                '
-                set --
-                for f in $s; do
-                  m=${f#* *:*:} n=${m#*:} n=${n%%%%:*}
-                  case $m in 8*) if [ "$n" -gt 0 ] && [ "$n" -le %d ]; then set -- "$@" "${f%%%% *}"; fi ;; esac
-                done
-                [ $# = 0 ] || sha256sum -- "$@"
-                )
-                "
-                """
-                        .formatted(VARIABLE, String.join(" ", paths), MAX_HASHED_BYTES);
+        List<String> paths = scripts.stream()
+                .filter(script -> script.text().contains(VARIABLE))
+                .flatMap(script -> script.parameters().stream().limit(1))
+                .flatMap(path -> path instanceof Value.Text(String text) ? Stream.of(text) : Stream.of())
+                .filter(path -> PATH.matcher(path).matches())
+                .distinct()
+                .limit(MAX_FILES)
+                .toList();
+        return paths.size() < 2 ? "" : """
+            %s="
+            $(
+            exec 2>/dev/null
+            s=$(stat -c '%%n %%u:%%g:%%f:%%s:%%U:%%G' -- %s)
+            printf '%%s\\n' "$s"
+            IFS='
+            '
+            set --
+            for f in $s; do
+              m=${f#* *:*:} n=${m#*:} n=${n%%%%:*}
+              case $m in 8*) if [ "$n" -gt 0 ] && [ "$n" -le %d ]; then set -- "$@" "${f%%%% *}"; fi ;; esac
+            done
+            [ $# = 0 ] || sha256sum -- "$@"
+            )
+            "
+            """.formatted(VARIABLE, String.join(" ", paths), MAX_HASHED_BYTES);
     }
 }

@@ -19,8 +19,7 @@ public sealed interface GuardVerdict {
      * @param exclusive whether the verdict holds only while no peer is interrupted
      * @param warnings what the operator should know about the disruption
      */
-    record Allowed(Value.MapValue seen, boolean exclusive, List<String> warnings)
-            implements GuardVerdict {
+    record Allowed(Value.MapValue seen, boolean exclusive, List<String> warnings) implements GuardVerdict {
         public Allowed {
             warnings = List.copyOf(warnings);
         }

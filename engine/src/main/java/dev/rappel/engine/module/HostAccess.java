@@ -27,8 +27,7 @@ public interface HostAccess {
      *
      * @param replies receives each result as it arrives; nothing more is delivered after a failure
      */
-    default void look(List<Script> scripts, Consumer<ScriptResult> replies)
-            throws Failure, InterruptedException {
+    default void look(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
         for (Script script : scripts) {
             replies.accept(run(script));
         }
@@ -53,8 +52,7 @@ public interface HostAccess {
      * @throws Failure of kind FAILED if the connection fails, or REFUSED if the host forbids
      *     forwarding
      */
-    ByteChannel connect(String address, int port, Duration deadline)
-            throws Failure, InterruptedException;
+    ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException;
 
     /**
      * Returns the current user's cache of objects that live as long as the connection to the host.
@@ -119,8 +117,7 @@ public interface HostAccess {
      * @return the answer; empty on timeout
      * @throws Failure of kind REFUSED if there is no terminal
      */
-    default Optional<String> ask(String question, Optional<Duration> deadline)
-            throws Failure, InterruptedException {
+    default Optional<String> ask(String question, Optional<Duration> deadline) throws Failure, InterruptedException {
         throw Failure.of(Failure.Kind.REFUSED, "cannot prompt for input")
                 .why("there is no terminal")
                 .help("run the command in a terminal");

@@ -22,8 +22,7 @@ public interface Hosts {
      *
      * @param connectTimeout the timeout if a connection is needed
      */
-    default HostAccess to(String host, RunAs runAs, Duration connectTimeout)
-            throws Failure, InterruptedException {
+    default HostAccess to(String host, RunAs runAs, Duration connectTimeout) throws Failure, InterruptedException {
         return to(host, runAs);
     }
 

@@ -35,16 +35,14 @@ public final class LocalFileDigest {
         if (Files.size(file) <= MAX_UNCACHED_BYTES) {
             return Sha256.of(file);
         }
-        Map<String, Object> attributes =
-                Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime");
-        String stamp =
-                "%s:%s:%s:%s:%s "
-                        .formatted(
-                                attributes.get("dev"),
-                                attributes.get("ino"),
-                                attributes.get("size"),
-                                attributes.get("lastModifiedTime"),
-                                attributes.get("ctime"));
+        Map<String, Object> attributes = Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime");
+        String stamp = "%s:%s:%s:%s:%s "
+                .formatted(
+                        attributes.get("dev"),
+                        attributes.get("ino"),
+                        attributes.get("size"),
+                        attributes.get("lastModifiedTime"),
+                        attributes.get("ctime"));
         Path entry = cacheDirectory.resolve("." + file.toAbsolutePath().normalize() + "=");
         String cached = Files.isRegularFile(entry) ? Files.readString(entry) : "";
         if (cached.startsWith(stamp) && cached.length() == stamp.length() + DIGITS) {

@@ -90,8 +90,7 @@ public interface Module<A extends Record, S> {
      * @return its result, passed to the next observation as {@link ModuleCall#done}
      * @throws Failure of kind FAILED if the act fails; the engine then rolls back what was started
      */
-    default Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act)
-            throws Failure, InterruptedException {
+    default Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         StepRunner.run(host, act.subject() + " was not changed", act.steps());
         return ModuleCall.nothing();
     }
@@ -172,8 +171,7 @@ public interface Module<A extends Record, S> {
      * guard is checked again. The guard must not change anything. If the module can remove the
      * cause of a denial, the verdict names a remedy, which is passed to {@link #act}.
      */
-    default GuardVerdict guard(HostAccess host, ModuleCall<A> call, Act act)
-            throws Failure, InterruptedException {
+    default GuardVerdict guard(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         if (act.effects(Disruption.class).findAny().isEmpty()) {
             throw new IllegalStateException(
                     spec().name() + " has no guard and declares no disruption for: " + act.line());
@@ -195,8 +193,7 @@ public interface Module<A extends Record, S> {
      * written. Called if {@link #guard} relied on other hosts to allow the act. A denial leaves the
      * host as it is, and its help explains how to complete the change from there.
      */
-    default GuardVerdict guardUndo(HostAccess host, ModuleCall<A> call, Act act)
-            throws Failure, InterruptedException {
+    default GuardVerdict guardUndo(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         return guard(host, call, act);
     }
 }

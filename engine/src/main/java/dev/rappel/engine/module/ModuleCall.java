@@ -53,16 +53,7 @@ public record ModuleCall<A extends Record>(
             Set<String> secret,
             Optional<Value.MapValue> done,
             Function<String, Optional<A>> elsewhere) {
-        this(
-                args,
-                judged,
-                values,
-                contents,
-                secret,
-                done,
-                elsewhere,
-                Optional.empty(),
-                LinkedHashMap::new);
+        this(args, judged, values, contents, secret, done, elsewhere, Optional.empty(), LinkedHashMap::new);
     }
 
     /** Creates a call whose arguments are the same on all hosts. */
@@ -105,37 +96,19 @@ public record ModuleCall<A extends Record>(
     /** Returns a copy with the result of its acts. */
     public ModuleCall<A> done(Value.MapValue given) {
         return new ModuleCall<>(
-                args,
-                judged,
-                values,
-                contents,
-                secret,
-                Optional.of(given),
-                elsewhere,
-                resumed,
-                excludedHosts);
+                args, judged, values, contents, secret, Optional.of(given), elsewhere, resumed, excludedHosts);
     }
 
     /** Returns a copy with the task's result from the run being resumed. */
     public ModuleCall<A> resuming(Value.MapValue result) {
         return new ModuleCall<>(
-                args,
-                judged,
-                values,
-                contents,
-                secret,
-                done,
-                elsewhere,
-                Optional.of(result),
-                excludedHosts);
+                args, judged, values, contents, secret, done, elsewhere, Optional.of(result), excludedHosts);
     }
 
     /** Returns a string field of the {@link #resumed} result. */
     public Optional<String> resumedText(String field) {
         return resumed.flatMap(result ->
-                result.fields().get(field) instanceof Value.Text(String text)
-                        ? Optional.of(text)
-                        : Optional.empty());
+                result.fields().get(field) instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty());
     }
 
     /** The result of {@link Module#act} when there is nothing to return. */

@@ -32,14 +32,9 @@ public record ModuleSpec<A extends Record>(
         List<DeclaredOutput> facts) {
 
     /** The fields of every registered result. */
-    public static final List<DeclaredOutput> EVERY_RESULT =
-            List.of(
-                    new DeclaredOutput(
-                            "changed", ValueType.Simple.BOOL, "Whether the task changed anything."),
-                    new DeclaredOutput(
-                            "skipped",
-                            ValueType.Simple.BOOL,
-                            "Whether the task was skipped by `when`."));
+    public static final List<DeclaredOutput> EVERY_RESULT = List.of(
+            new DeclaredOutput("changed", ValueType.Simple.BOOL, "Whether the task changed anything."),
+            new DeclaredOutput("skipped", ValueType.Simple.BOOL, "Whether the task was skipped by `when`."));
 
     public ModuleSpec {
         result = List.copyOf(result);
@@ -53,10 +48,8 @@ public record ModuleSpec<A extends Record>(
      * Declares a module whose arguments are the components of a record, with no results or facts
      * yet.
      */
-    public static <A extends Record> ModuleSpec<A> of(
-            String name, Class<A> record, String doc, String example) {
-        return new ModuleSpec<>(
-                name, record, new ArgumentSchema<>(record), doc, example, List.of(), List.of());
+    public static <A extends Record> ModuleSpec<A> of(String name, Class<A> record, String doc, String example) {
+        return new ModuleSpec<>(name, record, new ArgumentSchema<>(record), doc, example, List.of(), List.of());
     }
 
     /** Returns a copy with these result fields. */

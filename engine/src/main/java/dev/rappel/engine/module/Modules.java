@@ -21,40 +21,36 @@ public final class Modules {
             List.of("ansible.builtin.", "ansible.legacy.", "ansible.posix.");
 
     /** Ansible module names that map to a differently named module here. */
-    private static final Map<String, String> ALIASES =
-            Map.of(
-                    "systemd_service", "systemd",
-                    "setup", "facts",
-                    "gather_facts", "facts",
-                    "apt", "package",
-                    "dnf", "package",
-                    "dnf5", "package",
-                    "yum", "package",
-                    "zypper", "package",
-                    "community.general.zypper", "package");
+    private static final Map<String, String> ALIASES = Map.of(
+            "systemd_service", "systemd",
+            "setup", "facts",
+            "gather_facts", "facts",
+            "apt", "package",
+            "dnf", "package",
+            "dnf5", "package",
+            "yum", "package",
+            "zypper", "package",
+            "community.general.zypper", "package");
 
     private final SortedMap<String, ModuleRegistration> byName;
 
     private final Supplier<List<ServiceGuard>> guards;
 
-    private Modules(
-            SortedMap<String, ModuleRegistration> byName, Supplier<List<ServiceGuard>> guards) {
+    private Modules(SortedMap<String, ModuleRegistration> byName, Supplier<List<ServiceGuard>> guards) {
         this.guards = guards;
         this.byName = Collections.unmodifiableSortedMap(byName);
     }
 
     /** Every module and service guard on the class path. */
     public static Modules installed() {
-        return new Modules(
-                from(ServiceLoader.load(ModuleSource.class)).byName, () -> InstalledGuards.ALL);
+        return new Modules(from(ServiceLoader.load(ModuleSource.class)).byName, () -> InstalledGuards.ALL);
     }
 
     /** Loaded on first use: most commands interrupt nothing. */
     private static final class InstalledGuards {
-        static final List<ServiceGuard> ALL =
-                ServiceLoader.load(ServiceGuard.class).stream()
-                        .map(ServiceLoader.Provider::get)
-                        .toList();
+        static final List<ServiceGuard> ALL = ServiceLoader.load(ServiceGuard.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
     }
 
     /** Returns the same modules with these service guards. */
@@ -80,9 +76,8 @@ public final class Modules {
             for (ModuleRegistration module : source.modules()) {
                 String name = module.spec().name();
                 if (found.putIfAbsent(name, module) != null) {
-                    throw new IllegalStateException(
-                            "module \"%s\" is provided by both %s and %s"
-                                    .formatted(name, origin.get(name), source.name()));
+                    throw new IllegalStateException("module \"%s\" is provided by both %s and %s"
+                            .formatted(name, origin.get(name), source.name()));
                 }
                 origin.put(name, source.name());
             }
@@ -112,12 +107,11 @@ public final class Modules {
 
     /** Returns a regex that matches all Ansible names of a module except its Rappel name. */
     public static String otherNames(ModuleSpec<?> module) {
-        List<String> others =
-                ALIASES.entrySet().stream()
-                        .filter(e -> e.getValue().equals(module.name()))
-                        .map(Map.Entry::getKey)
-                        .sorted()
-                        .toList();
+        List<String> others = ALIASES.entrySet().stream()
+                .filter(e -> e.getValue().equals(module.name()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
         String prefixes = String.join("|", ANSIBLE_PREFIXES);
         String prefixed = "(" + prefixes + ")(" + module.name() + or(others) + ")";
         return ("^(" + prefixed + or(others) + ")$").replace(".", "\\.");
@@ -129,7 +123,9 @@ public final class Modules {
 
     /** All modules, sorted by name. */
     public List<ModuleSpec<?>> all() {
-        return byName.values().stream().<ModuleSpec<?>>map(ModuleRegistration::spec).toList();
+        return byName.values().stream()
+                .<ModuleSpec<?>>map(ModuleRegistration::spec)
+                .toList();
     }
 
     public Collection<String> names() {

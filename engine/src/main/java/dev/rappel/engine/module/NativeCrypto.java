@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class NativeCrypto extends Provider {
     private static final long serialVersionUID = 1L;
 
-    private static final Set<String> BULK =
-            Set.of("Cipher AES/GCM/NoPadding", "MessageDigest SHA-256");
+    private static final Set<String> BULK = Set.of("Cipher AES/GCM/NoPadding", "MessageDigest SHA-256");
 
     /** Initialized lazily, because that takes tens of milliseconds. */
     private static final class Loaded {

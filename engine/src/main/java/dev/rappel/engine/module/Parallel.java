@@ -69,14 +69,13 @@ public final class Parallel {
             try {
                 for (T item : all) {
                     permits.acquire();
-                    futures.add(
-                            threads.submit(() -> {
-                                try {
-                                    return work.of(item);
-                                } finally {
-                                    permits.release();
-                                }
-                            }));
+                    futures.add(threads.submit(() -> {
+                        try {
+                            return work.of(item);
+                        } finally {
+                            permits.release();
+                        }
+                    }));
                 }
                 for (Future<R> future : futures) {
                     try {
@@ -97,8 +96,7 @@ public final class Parallel {
     }
 
     /** Like {@link #map}, with unlimited concurrency. */
-    public static <T, R> List<R> all(List<T> all, Work<T, R> work)
-            throws Failure, InterruptedException {
+    public static <T, R> List<R> all(List<T> all, Work<T, R> work) throws Failure, InterruptedException {
         return new Parallel(all.size()).map(all, work);
     }
 
@@ -108,8 +106,7 @@ public final class Parallel {
      *
      * @throws Failure the first to occur
      */
-    public static <R> List<R> untilFailure(Collection<? extends Piece<R>> pieces)
-            throws Failure, InterruptedException {
+    public static <R> List<R> untilFailure(Collection<? extends Piece<R>> pieces) throws Failure, InterruptedException {
         // Closing the executor waits for interrupted tasks to finish their cleanup.
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletionService<R> ended = new ExecutorCompletionService<>(threads);
@@ -133,9 +130,9 @@ public final class Parallel {
     }
 
     /** Like {@link #untilFailure(Collection)}, applying one function to each item. */
-    public static <T, R> List<R> untilFailure(List<T> all, Work<T, R> work)
-            throws Failure, InterruptedException {
-        return untilFailure(all.stream().<Piece<R>>map(item -> () -> work.of(item)).toList());
+    public static <T, R> List<R> untilFailure(List<T> all, Work<T, R> work) throws Failure, InterruptedException {
+        return untilFailure(
+                all.stream().<Piece<R>>map(item -> () -> work.of(item)).toList());
     }
 
     private static <R> R result(Future<R> future) throws Failure, InterruptedException {

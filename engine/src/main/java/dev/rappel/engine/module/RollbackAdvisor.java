@@ -16,6 +16,5 @@ public interface RollbackAdvisor {
      * @param modules the names of the modules that the play uses
      * @param variables the play's variables and registered results on its first host
      */
-    Optional<RollbackRecipe> advise(
-            Set<String> modules, Function<String, Optional<Value>> variables);
+    Optional<RollbackRecipe> advise(Set<String> modules, Function<String, Optional<Value>> variables);
 }

@@ -58,11 +58,7 @@ public record Script(
     }
 
     /** Creates a script that may change anything. */
-    public Script(
-            String text,
-            List<Value> parameters,
-            SequencedMap<String, Value> environment,
-            Duration deadline) {
+    public Script(String text, List<Value> parameters, SequencedMap<String, Value> environment, Duration deadline) {
         this(text, parameters, environment, deadline, Impact.ANY);
     }
 

@@ -20,14 +20,13 @@ public interface ServiceClient {
 
     /** Returns the client among a task's arguments. */
     static Optional<ServiceClient> in(Record arguments) {
-        return component(arguments.getClass())
-                .map(component -> {
-                    try {
-                        return (ServiceClient) component.getAccessor().invoke(arguments);
-                    } catch (ReflectiveOperationException e) {
-                        throw new IllegalStateException("cannot read " + component, e);
-                    }
-                });
+        return component(arguments.getClass()).map(component -> {
+            try {
+                return (ServiceClient) component.getAccessor().invoke(arguments);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot read " + component, e);
+            }
+        });
     }
 
     private static Optional<RecordComponent> component(Class<? extends Record> arguments) {

@@ -19,7 +19,6 @@ public interface ServiceGuard {
      * @throws Failure if this cannot be determined or a member would not survive; the disruption is
      *     then refused
      */
-    List<ServiceMember> affectedMembers(
-            HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+    List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure, InterruptedException;
 }

@@ -22,8 +22,7 @@ public interface ServiceMember {
      * Checks whether the cluster can spare the member now, without changing anything. If something
      * must happen first, such as a leadership transfer, the denial names that act as its remedy.
      */
-    GuardVerdict canSpare(HostAccess host, Situation situation)
-            throws Failure, InterruptedException;
+    GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException;
 
     /** Performs the remedy that {@link #canSpare} named. */
     void prepare(HostAccess host, Act remedy) throws Failure, InterruptedException;
@@ -60,11 +59,7 @@ public interface ServiceMember {
      * @param stopped in a plan, the other members of the cluster that will be down by then
      * @param started in a plan, what earlier acts will have started on other hosts
      */
-    record Situation(
-            Purpose purpose,
-            boolean serial,
-            List<ServiceMember> stopped,
-            List<Disruption.Target> started) {
+    record Situation(Purpose purpose, boolean serial, List<ServiceMember> stopped, List<Disruption.Target> started) {
         public Situation {
             stopped = List.copyOf(stopped);
             started = List.copyOf(started);

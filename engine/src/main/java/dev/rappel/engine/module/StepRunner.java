@@ -6,11 +6,7 @@ import java.util.List;
 /** Runs the steps of acts and of their rollbacks. */
 public final class StepRunner {
     private static final List<String> PERMISSION_ERRORS =
-            List.of(
-                    "Permission denied",
-                    "Operation not permitted",
-                    "authentication required",
-                    "Access denied");
+            List.of("Permission denied", "Operation not permitted", "authentication required", "Access denied");
 
     private StepRunner() {}
 
@@ -20,8 +16,7 @@ public final class StepRunner {
      * @param what the failure summary, such as {@code /etc/app.conf was not changed}
      * @throws Failure of kind FAILED at the first step that fails
      */
-    public static void run(HostAccess host, String what, List<Step> steps)
-            throws Failure, InterruptedException {
+    public static void run(HostAccess host, String what, List<Step> steps) throws Failure, InterruptedException {
         for (Step step : steps) {
             ScriptResult result = run(host, step);
             if (!result.ok()) {
@@ -31,8 +26,7 @@ public final class StepRunner {
     }
 
     /** Runs one step; an upload returns an empty result. */
-    public static ScriptResult run(HostAccess host, Step step)
-            throws Failure, InterruptedException {
+    public static ScriptResult run(HostAccess host, Step step) throws Failure, InterruptedException {
         return switch (step) {
             case Step.Run(Script script) -> host.run(script);
             case Step.Put(Upload upload) -> {
@@ -45,16 +39,11 @@ public final class StepRunner {
     /** Builds the failure for a script, using its last output line as the cause. */
     public static Failure failure(String what, ScriptResult result) {
         List<String> lines = result.lastLines();
-        Failure failure =
-                Failure.of(Failure.Kind.FAILED, what)
-                        .why(
-                                lines.isEmpty()
-                                        ? "a script exited with status " + result.status()
-                                        : lines.getLast())
-                        .evidence(lines);
+        Failure failure = Failure.of(Failure.Kind.FAILED, what)
+                .why(lines.isEmpty() ? "a script exited with status " + result.status() : lines.getLast())
+                .evidence(lines);
         boolean refused =
-                lines.stream()
-                        .anyMatch(line -> PERMISSION_ERRORS.stream().anyMatch(line::contains));
+                lines.stream().anyMatch(line -> PERMISSION_ERRORS.stream().anyMatch(line::contains));
         return refused ? failure.help("add `become: true` to the task") : failure;
     }
 }

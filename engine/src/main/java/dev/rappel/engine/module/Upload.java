@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param differs whether the host's content was just observed to differ, so the check can be
  *     skipped; valid only immediately after that observation
  */
-public record Upload(
-        FileContent content, String target, String mode, Optional<String> owner, boolean differs) {
+public record Upload(FileContent content, String target, String mode, Optional<String> owner, boolean differs) {
     /**
      * The root-owned directory on a host for files that are prefetched ahead of their task, each
      * named by its SHA-256. Files found here are not sent again.

@@ -20,8 +20,7 @@ public final class UserCacheDirectory {
         }
         String xdg = environment.getOrDefault("XDG_CACHE_HOME", "");
         // The XDG specification requires relative paths to be ignored.
-        Path caches =
-                !xdg.isBlank() && Path.of(xdg).isAbsolute() ? Path.of(xdg) : home.resolve(".cache");
+        Path caches = !xdg.isBlank() && Path.of(xdg).isAbsolute() ? Path.of(xdg) : home.resolve(".cache");
         return caches.resolve("rappel");
     }
 

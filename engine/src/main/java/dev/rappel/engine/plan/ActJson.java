@@ -43,12 +43,11 @@ public final class ActJson {
             node.set("place", values.text(act.place()));
         }
         node.set("description", values.text(act.description()));
-        act.difference()
-                .ifPresent(d -> {
-                    ObjectNode difference = node.putObject("difference");
-                    difference.set("before", values.write(d.before()));
-                    difference.set("after", values.write(d.after()));
-                });
+        act.difference().ifPresent(d -> {
+            ObjectNode difference = node.putObject("difference");
+            difference.set("before", values.write(d.before()));
+            difference.set("after", values.write(d.after()));
+        });
         Map<String, String> details = act.details();
         if (!details.isEmpty()) {
             ObjectNode object = node.putObject("details");
@@ -63,13 +62,10 @@ public final class ActJson {
     }
 
     public static Act act(JsonNode node) {
-        Optional<Act.Difference> difference =
-                node.has("difference")
-                        ? Optional.of(
-                                new Act.Difference(
-                                        ValueJson.read(node.at("/difference/before")),
-                                        ValueJson.read(node.at("/difference/after"))))
-                        : Optional.empty();
+        Optional<Act.Difference> difference = node.has("difference")
+                ? Optional.of(new Act.Difference(
+                        ValueJson.read(node.at("/difference/before")), ValueJson.read(node.at("/difference/after"))))
+                : Optional.empty();
         String subject = text(node, "subject");
         return new Act(
                 Act.Kind.valueOf(text(node, "kind").toUpperCase(java.util.Locale.ROOT)),
@@ -88,7 +84,8 @@ public final class ActJson {
             Map<String, String> details = new HashMap<>();
             act.get("details")
                     .properties()
-                    .forEach(field -> details.put(field.getKey(), field.getValue().asText()));
+                    .forEach(field ->
+                            details.put(field.getKey(), field.getValue().asText()));
             effects.add(new ActDetails(details));
         }
         if (act.path("follows_role").booleanValue()) {
@@ -117,10 +114,7 @@ public final class ActJson {
         }
         return node.has("nothing")
                 ? new Undo.Nothing()
-                : new Undo.Steps(
-                        steps(node.path("steps")),
-                        steps(node.path("then")),
-                        steps(node.path("tidy")));
+                : new Undo.Steps(steps(node.path("steps")), steps(node.path("then")), steps(node.path("tidy")));
     }
 
     private ArrayNode steps(List<Step> steps) {
@@ -167,25 +161,21 @@ public final class ActJson {
                             ? fields
                             : new LinkedHashMap<>();
             return new Step.Run(
-                    new Script(
-                            text(run, "script"),
-                            parameters,
-                            environment,
-                            Duration.parse(text(run, "deadline"))));
+                    new Script(text(run, "script"), parameters, environment, Duration.parse(text(run, "deadline"))));
         }
         JsonNode put = node.path("put");
-        return new Step.Put(
-                new Upload(
-                        content(put.path("content")),
-                        text(put, "target"),
-                        text(put, "mode"),
-                        put.has("owner") ? Optional.of(text(put, "owner")) : Optional.empty()));
+        return new Step.Put(new Upload(
+                content(put.path("content")),
+                text(put, "target"),
+                text(put, "mode"),
+                put.has("owner") ? Optional.of(text(put, "owner")) : Optional.empty()));
     }
 
     private ObjectNode content(FileContent content) {
         ObjectNode node = JSON.objectNode();
         switch (content) {
-            case FileContent.Local local -> node.set("file", values.text(local.file().toString()));
+            case FileContent.Local local ->
+                node.set("file", values.text(local.file().toString()));
             case FileContent.Inline inline -> node.set("text", values.write(inline.text()));
         }
         // Omit the hash of a secret: a short one could be brute-forced.

@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param data the act's declared details; if it has neither those nor a difference, the parameters
  *     and uploads of its steps. Never the text of a script.
  */
-public record ActSignature(
-        Act.Kind kind, String subject, Optional<Act.Difference> difference, List<Object> data) {
+public record ActSignature(Act.Kind kind, String subject, Optional<Act.Difference> difference, List<Object> data) {
     public ActSignature {
         data = List.copyOf(data);
     }
@@ -37,11 +36,7 @@ public record ActSignature(
         return switch (step) {
             case Step.Run(Script script) -> List.of(script.parameters(), script.environment());
             case Step.Put(Upload upload) ->
-                    List.of(
-                            upload.target(),
-                            upload.content().sha256(),
-                            upload.mode(),
-                            upload.owner());
+                List.of(upload.target(), upload.content().sha256(), upload.mode(), upload.owner());
         };
     }
 

@@ -28,9 +28,8 @@ final class AssignedVariables {
 
     /** Returns a host's bindings before the run, in which all assigned variables are unknown. */
     NameBindings on(String host) {
-        return name ->
-                hosts.getOrDefault(name, Set.of()).contains(host)
-                        ? new NameBindings.Unknown()
-                        : new NameBindings.Absent();
+        return name -> hosts.getOrDefault(name, Set.of()).contains(host)
+                ? new NameBindings.Unknown()
+                : new NameBindings.Absent();
     }
 }

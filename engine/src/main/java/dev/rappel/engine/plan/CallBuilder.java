@@ -94,30 +94,26 @@ final class CallBuilder<A extends Record> {
             }
             return;
         }
-        ArgumentTextKind meaning =
-                declared.map(DeclaredArgument::meaning).orElse(ArgumentTextKind.VALUE);
+        ArgumentTextKind meaning = declared.map(DeclaredArgument::meaning).orElse(ArgumentTextKind.VALUE);
         switch (meaning) {
             case VALUE ->
-                    value(input)
-                            .ifPresent(v -> {
-                                registerSecrets(input, v);
-                                put(name, declared.isPresent(), v);
-                            });
+                value(input).ifPresent(v -> {
+                    registerSecrets(input, v);
+                    put(name, declared.isPresent(), v);
+                });
             case CONDITION -> conditions(name, input);
             case EXPRESSION ->
-                    value(input)
-                            .ifPresent(v -> {
-                                values.put(name, v);
-                                given.put(name, new Value.Text(written(input)));
-                            });
+                value(input).ifPresent(v -> {
+                    values.put(name, v);
+                    given.put(name, new Value.Text(written(input)));
+                });
             case FILE -> value(input).ifPresent(v -> file(name, v, input));
             case TEMPLATE ->
-                    value(input)
-                            .ifPresent(v -> {
-                                registerSecrets(input, v);
-                                contents.put(name, FileContent.Inline.of(v));
-                                given.put(name, new Value.Text(written(input)));
-                            });
+                value(input).ifPresent(v -> {
+                    registerSecrets(input, v);
+                    contents.put(name, FileContent.Inline.of(v));
+                    given.put(name, new Value.Text(written(input)));
+                });
         }
     }
 
@@ -136,18 +132,16 @@ final class CallBuilder<A extends Record> {
     private void registerSecrets(TemplatedValue input, Value value) {
         switch (input) {
             case TemplatedValue.Items(var inputs, SourceSpan _)
-                    when value instanceof Value.ListValue(var items) -> {
+            when value instanceof Value.ListValue(var items) -> {
                 for (int i = 0; i < inputs.size(); i++) {
                     registerSecrets(inputs.get(i), items.get(i));
                 }
             }
             case TemplatedValue.Fields(var inputs, SourceSpan _)
-                    when value instanceof Value.MapValue(var fields) ->
-                    inputs.forEach((name, one) ->
-                            Optional.ofNullable(fields.get(name))
-                                    .ifPresent(v -> registerSecrets(one, v)));
-            case TemplatedValue.Filled filled
-                    when !(filled.wanted() instanceof ValueType.Secret) -> {}
+            when value instanceof Value.MapValue(var fields) ->
+                inputs.forEach(
+                        (name, one) -> Optional.ofNullable(fields.get(name)).ifPresent(v -> registerSecrets(one, v)));
+            case TemplatedValue.Filled filled when !(filled.wanted() instanceof ValueType.Secret) -> {}
             case TemplatedValue.TemplateFile _ -> {}
             default -> SecretTexts.maskSecrets(value, secrets::add);
         }
@@ -174,11 +168,10 @@ final class CallBuilder<A extends Record> {
     }
 
     static Diagnostic unreadable(String text, TemplatedValue input, String why) {
-        return Diagnostic.error(
-                        ModuleUseErrorCode.LOCAL_FILE, "cannot read `" + text + "`", input.span())
+        return Diagnostic.error(ModuleUseErrorCode.LOCAL_FILE, "cannot read `" + text + "`", input.span())
                 .note(why)
-                .help(
-                        "relative paths are resolved against the playbook's directory, then against the current directory");
+                .help("relative paths are resolved against the playbook's directory, then against the current"
+                        + " directory");
     }
 
     /**
@@ -202,14 +195,9 @@ final class CallBuilder<A extends Record> {
             texts.add(new Value.Text(expression.text()));
             switch (expression.evaluate(names)) {
                 case EvaluationResult.Known(Value value) ->
-                        verdicts.add(
-                                judged(
-                                        expression,
-                                        Optional.of(
-                                                value instanceof Value.Bool(boolean truth, String _)
-                                                        && truth)));
-                case EvaluationResult.Unknown _ ->
-                        verdicts.add(judged(expression, Optional.empty()));
+                    verdicts.add(judged(
+                            expression, Optional.of(value instanceof Value.Bool(boolean truth, String _) && truth)));
+                case EvaluationResult.Unknown _ -> verdicts.add(judged(expression, Optional.empty()));
                 case EvaluationResult.Failed(var diagnostic) -> fail(diagnostic);
             }
         }
@@ -259,9 +247,7 @@ final class CallBuilder<A extends Record> {
 
     /** Returns the decoded arguments; empty if any is unknown or invalid. */
     Optional<A> arguments(SourceSpan span) {
-        return unknown.isEmpty() && error.isEmpty()
-                ? decode(span, new DiagnosticCollector())
-                : Optional.empty();
+        return unknown.isEmpty() && error.isEmpty() ? decode(span, new DiagnosticCollector()) : Optional.empty();
     }
 
     private Optional<A> decode(SourceSpan span, DiagnosticCollector problems) {
@@ -318,21 +304,9 @@ final class CallBuilder<A extends Record> {
     }
 
     private <S> CallResolution ready(
-            Module<A, S> module,
-            ModuleCall<A> call,
-            String title,
-            String on,
-            RunAs rights,
-            boolean changedEarlier) {
+            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs rights, boolean changedEarlier) {
         return new CallResolution.Ready<>(
-                module,
-                call,
-                title,
-                on,
-                rights,
-                changedEarlier,
-                () -> digest(on),
-                Optional.empty());
+                module, call, title, on, rights, changedEarlier, () -> digest(on), Optional.empty());
     }
 
     /** Leaves secrets out: a short one could be guessed from its hash. */
@@ -343,12 +317,11 @@ final class CallBuilder<A extends Record> {
                 .forEach((name, value) ->
                         text.append(' ').append(name).append('=').append(json.write(value)));
         new TreeMap<>(contents)
-                .forEach((_, content) ->
-                        text.append(' ')
-                                .append(
-                                        content instanceof FileContent.Inline inline
-                                                ? json.write(inline.text())
-                                                : content.sha256()));
+                .forEach((_, content) -> text.append(' ')
+                        .append(
+                                content instanceof FileContent.Inline inline
+                                        ? json.write(inline.text())
+                                        : content.sha256()));
         return Sha256.of(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

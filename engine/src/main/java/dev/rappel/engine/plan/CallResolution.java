@@ -60,20 +60,18 @@ public sealed interface CallResolution {
                 throws Failure, InterruptedException {
             if (finished.isEmpty()
                     || finished.get()
-                            .isOutdatedBy(earlier, changesAnything(finished.get().acts()))) {
+                            .isOutdatedBy(
+                                    earlier, changesAnything(finished.get().acts()))) {
                 return Optional.empty();
             }
             ModuleCall<A> done = call.done(finished.get().done());
             S state = observer.observe(done);
-            boolean nothingLeft =
-                    switch (module.diff(state, done)) {
-                        case Change.None<S> _ -> true;
-                        case Change.Some<S> some -> finished.get().explains(some.acts());
-                        case Change.Blocked<S> _ -> false;
-                    };
-            return nothingLeft
-                    ? Optional.of(new Recalled<>(with(done, finished), state))
-                    : Optional.empty();
+            boolean nothingLeft = switch (module.diff(state, done)) {
+                case Change.None<S> _ -> true;
+                case Change.Some<S> some -> finished.get().explains(some.acts());
+                case Change.Blocked<S> _ -> false;
+            };
+            return nothingLeft ? Optional.of(new Recalled<>(with(done, finished), state)) : Optional.empty();
         }
 
         /** Returns this call without its recorded change, for a retry. */
@@ -99,8 +97,7 @@ public sealed interface CallResolution {
          * Checks whether the service that this act interrupted may be interrupted again for a
          * rollback.
          */
-        public GuardVerdict guardUndo(HostAccess host, Act act)
-                throws Failure, InterruptedException {
+        public GuardVerdict guardUndo(HostAccess host, Act act) throws Failure, InterruptedException {
             return module.guardUndo(host, call, act);
         }
 

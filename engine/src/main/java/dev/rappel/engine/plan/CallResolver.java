@@ -84,22 +84,19 @@ public final class CallResolver {
         this.plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         for (EarlierChange change : changes) {
             change.in(plays)
-                    .ifPresent(task ->
-                            changedEarlier
-                                    .computeIfAbsent(task, _ -> new HashSet<>())
-                                    .add(change.host()));
+                    .ifPresent(task -> changedEarlier
+                            .computeIfAbsent(task, _ -> new HashSet<>())
+                            .add(change.host()));
         }
         this.modules = modules;
         this.connections = Map.copyOf(connections);
         this.becomeByDefault = becomeByDefault;
         this.secrets = secrets;
-        List<ResumeState.TaskResult> phases =
-                resumed.results().stream()
-                        .filter(result ->
-                                modules.find(result.module())
-                                        .filter(spec -> module(spec).choosesPhase())
-                                        .isPresent())
-                        .toList();
+        List<ResumeState.TaskResult> phases = resumed.results().stream()
+                .filter(result -> modules.find(result.module())
+                        .filter(spec -> module(spec).choosesPhase())
+                        .isPresent())
+                .toList();
         this.resumed = new ResumedTasks(plays, new ResumeState(resumed.finished(), phases));
     }
 
@@ -129,17 +126,12 @@ public final class CallResolver {
             for (Task task : play.tasks()) {
                 if (task.delegateTo().isEmpty()
                         && ServiceClient.isIn(task.module().schema().record())) {
-                    NameBindings names =
-                            play.names().bindings(host, task.vars(), nothing, secrets::add);
+                    NameBindings names = play.names().bindings(host, task.vars(), nothing, secrets::add);
                     arguments(task.module(), task, names)
                             .arguments(task.span())
                             .flatMap(ServiceClient::in)
-                            .ifPresent(client ->
-                                    clients.putIfAbsent(
-                                            client,
-                                            new Client(
-                                                    client,
-                                                    rights(task.become(), host.name(), names))));
+                            .ifPresent(client -> clients.putIfAbsent(
+                                    client, new Client(client, rights(task.become(), host.name(), names))));
                 }
             }
         }
@@ -164,10 +156,9 @@ public final class CallResolver {
     /** Returns a module that publishes a fact, to suggest when the fact is undefined. */
     Optional<String> publisher(String fact) {
         return modules.names().stream()
-                .filter(name ->
-                        modules.find(name).stream()
-                                .flatMap(spec -> spec.facts().stream())
-                                .anyMatch(f -> f.name().equals(fact)))
+                .filter(name -> modules.find(name).stream()
+                        .flatMap(spec -> spec.facts().stream())
+                        .anyMatch(f -> f.name().equals(fact)))
                 .findFirst();
     }
 
@@ -189,30 +180,20 @@ public final class CallResolver {
      * @param learned the values set on the host by earlier tasks
      */
     public List<Iteration> iterations(Play play, Task task, Host host, NameBindings learned) {
-        Function<NameBindings, TaskEvaluation> with =
-                now -> new TaskEvaluation(play, task, host, now);
-        Function<CallResolution, List<Iteration>> unlessSkipped =
-                reason ->
-                        List.of(now -> with.apply(now).withUnknownItem().skipped().orElse(reason));
+        Function<NameBindings, TaskEvaluation> with = now -> new TaskEvaluation(play, task, host, now);
+        Function<CallResolution, List<Iteration>> unlessSkipped = reason ->
+                List.of(now -> with.apply(now).withUnknownItem().skipped().orElse(reason));
         return switch (with.apply(learned).loop().orElse(null)) {
             case null -> List.of(now -> resolve(play, task, host, 0, now));
             case EvaluationResult.Known(Value value) -> {
                 List<Value> items = TaskEvaluation.elements(value);
                 yield IntStream.range(0, items.size())
-                        .<Iteration>mapToObj(i ->
-                                now ->
-                                        resolve(
-                                                play,
-                                                task,
-                                                host,
-                                                i,
-                                                now.with(TaskEvaluation.ITEM, items.get(i))))
+                        .<Iteration>mapToObj(
+                                i -> now -> resolve(play, task, host, i, now.with(TaskEvaluation.ITEM, items.get(i))))
                         .toList();
             }
-            case EvaluationResult.Unknown(var names) ->
-                    unlessSkipped.apply(new CallResolution.Later(names));
-            case EvaluationResult.Failed(var error) ->
-                    unlessSkipped.apply(new CallResolution.Invalid(error));
+            case EvaluationResult.Unknown(var names) -> unlessSkipped.apply(new CallResolution.Later(names));
+            case EvaluationResult.Failed(var error) -> unlessSkipped.apply(new CallResolution.Invalid(error));
         };
     }
 
@@ -226,18 +207,16 @@ public final class CallResolver {
             case EvaluationResult.Known(Value.Scalar scalar) -> scalar.written();
             case EvaluationResult.Known(Value.Secret _) -> Value.Secret.MASK;
             default ->
-                    name instanceof TemplatedValue.Filled filled
-                            ? filled.template().text()
-                            : task.module().name();
+                name instanceof TemplatedValue.Filled filled
+                        ? filled.template().text()
+                        : task.module().name();
         };
     }
 
-    private CallResolution resolve(
-            Play play, Task task, Host host, int iteration, NameBindings learned) {
+    private CallResolution resolve(Play play, Task task, Host host, int iteration, NameBindings learned) {
         NameBindings names = play.names().bindings(host, task.vars(), learned, secrets::add);
-        Optional<CallResolution> blocker =
-                IncludeConditionEvaluator.firstUnmet(play, task, host, learned)
-                        .or(() -> ConditionEvaluator.firstUnmet(task.when(), names));
+        Optional<CallResolution> blocker = IncludeConditionEvaluator.firstUnmet(play, task, host, learned)
+                .or(() -> ConditionEvaluator.firstUnmet(task.when(), names));
         if (blocker.isPresent()) {
             return blocker.get();
         }
@@ -247,19 +226,13 @@ public final class CallResolver {
                 : resolution;
     }
 
-    private CallResolution resuming(
-            CallResolution.Ready<?, ?> ready, Task task, String host, int iteration) {
-        Optional<FinishedChange> finished =
-                resumed.finished(
-                                task,
-                                host,
-                                iteration,
-                                secrets.mask(ready.title()),
-                                ready.arguments())
-                        .filter(_ -> !ready.module().repeatsOnResume())
-                        // Journals hold no secrets, so later tasks would get a mask instead of the
-                        // result.
-                        .filter(change -> task.register().isEmpty() || !isMasked(change.done()));
+    private CallResolution resuming(CallResolution.Ready<?, ?> ready, Task task, String host, int iteration) {
+        Optional<FinishedChange> finished = resumed.finished(
+                        task, host, iteration, secrets.mask(ready.title()), ready.arguments())
+                .filter(_ -> !ready.module().repeatsOnResume())
+                // Journals hold no secrets, so later tasks would get a mask instead of the
+                // result.
+                .filter(change -> task.register().isEmpty() || !isMasked(change.done()));
         return ready.resuming(resumed.result(task, host), finished);
     }
 
@@ -269,12 +242,7 @@ public final class CallResolver {
     }
 
     private <A extends Record> CallResolution resolve(
-            ModuleSpec<A> spec,
-            Play play,
-            Task task,
-            Host host,
-            NameBindings learned,
-            NameBindings names) {
+            ModuleSpec<A> spec, Play play, Task task, Host host, NameBindings learned, NameBindings names) {
         CallBuilder<A> builder = arguments(spec, task, names);
         SequencedSet<String> unknown = new TreeSet<>(builder.unknown());
         String on = host.name();
@@ -305,24 +273,15 @@ public final class CallResolver {
                 isChangedEarlier(task, host.name()),
                 task.span(),
                 play::excludedHosts,
-                other ->
-                        other.equals(here) || other.equals(host.name())
-                                ? Optional.empty()
-                                : play.names()
-                                        .host(other)
-                                        .map(h ->
-                                                play.names()
-                                                        .bindings(
-                                                                h,
-                                                                task.vars(),
-                                                                learned,
-                                                                secrets::add))
-                                        .flatMap(own ->
-                                                arguments(spec, task, own).arguments(task.span())));
+                other -> other.equals(here) || other.equals(host.name())
+                        ? Optional.empty()
+                        : play.names()
+                                .host(other)
+                                .map(h -> play.names().bindings(h, task.vars(), learned, secrets::add))
+                                .flatMap(own -> arguments(spec, task, own).arguments(task.span())));
     }
 
-    private <A extends Record> CallBuilder<A> arguments(
-            ModuleSpec<A> spec, Task task, NameBindings names) {
+    private <A extends Record> CallBuilder<A> arguments(ModuleSpec<A> spec, Task task, NameBindings names) {
         CallBuilder<A> builder = new CallBuilder<>(spec, names, contents, secrets, decoded);
         task.arguments().forEach((name, input) -> builder.add(name, spec.argument(name), input));
         return builder;
@@ -336,8 +295,7 @@ public final class CallResolver {
         Set<RunAs> all = new LinkedHashSet<>();
         for (Task task : play.tasks()) {
             if (task.conditions().isEmpty() && task.delegateTo().isEmpty() && !task.runOnce()) {
-                NameBindings names =
-                        play.names().bindings(host, task.vars(), _ -> new NameBindings.Unknown());
+                NameBindings names = play.names().bindings(host, task.vars(), _ -> new NameBindings.Unknown());
                 all.add(rights(task.become(), host.name(), names));
             }
         }
@@ -347,33 +305,28 @@ public final class CallResolver {
     /** Root if a task of the play runs as root on the host, otherwise the login user. */
     public RunAs privilegedRights(Play play, Host host) {
         RunAs root = RunAs.of(ROOT);
-        NameBindings names =
-                play.names().bindings(host, List.of(), _ -> new NameBindings.Unknown());
+        NameBindings names = play.names().bindings(host, List.of(), _ -> new NameBindings.Unknown());
         return play.tasks().stream()
-                        .anyMatch(task -> rights(task.become(), host.name(), names).equals(root))
+                        .anyMatch(task ->
+                                rights(task.become(), host.name(), names).equals(root))
                 ? root
                 : RunAs.LOGIN;
     }
 
     private RunAs rights(BecomeSettings become, String on, NameBindings names) {
         Optional<ConnectionSettings> connection = Optional.ofNullable(connections.get(on));
-        boolean wanted =
-                become.wanted()
-                        .orElse(
-                                becomeByDefault
-                                        || connection
-                                                .map(ConnectionSettings::become)
-                                                .orElse(false));
+        boolean wanted = become.wanted()
+                .orElse(becomeByDefault
+                        || connection.map(ConnectionSettings::become).orElse(false));
         if (!wanted) {
             return RunAs.LOGIN;
         }
-        Optional<String> user =
-                become.user()
-                        .map(u -> TemplatedValueEvaluator.evaluate(u, names))
-                        .flatMap(o ->
-                                o instanceof EvaluationResult.Known(Value.Scalar scalar)
-                                        ? Optional.of(scalar.written())
-                                        : Optional.empty());
-        return RunAs.of(user.or(() -> connection.map(ConnectionSettings::becomeUser)).orElse(ROOT));
+        Optional<String> user = become.user()
+                .map(u -> TemplatedValueEvaluator.evaluate(u, names))
+                .flatMap(o -> o instanceof EvaluationResult.Known(Value.Scalar scalar)
+                        ? Optional.of(scalar.written())
+                        : Optional.empty());
+        return RunAs.of(
+                user.or(() -> connection.map(ConnectionSettings::becomeUser)).orElse(ROOT));
     }
 }

@@ -43,17 +43,12 @@ public final class ConditionEvaluator {
      * Returns the values that a condition reads, keyed by the paths written in it, with secrets
      * masked for display.
      */
-    public static Value.MapValue referencedValues(
-            Expression condition, NameBindings names, KnownSecrets secrets) {
+    public static Value.MapValue referencedValues(Expression condition, NameBindings names, KnownSecrets secrets) {
         SequencedMap<String, Value> seen = new LinkedHashMap<>();
         condition
                 .read(names)
                 .forEach((name, value) ->
-                        seen.put(
-                                name,
-                                SecretTexts.isIn(value)
-                                        ? new Value.Secret(value)
-                                        : masked(value, secrets)));
+                        seen.put(name, SecretTexts.isIn(value) ? new Value.Secret(value) : masked(value, secrets)));
         return new Value.MapValue(seen);
     }
 
@@ -62,7 +57,6 @@ public final class ConditionEvaluator {
      */
     private static Value masked(Value value, KnownSecrets secrets) {
         return UntypedDecoder.map(
-                value,
-                v -> v instanceof Value.Text(String text) ? new Value.Text(secrets.mask(text)) : v);
+                value, v -> v instanceof Value.Text(String text) ? new Value.Text(secrets.mask(text)) : v);
     }
 }

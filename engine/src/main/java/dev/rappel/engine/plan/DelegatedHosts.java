@@ -31,8 +31,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
     /**
      * @param problems receives an error for each target that is not in the inventory
      */
-    public static DelegatedHosts of(
-            List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems) {
+    public static DelegatedHosts of(List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems) {
         AssignedVariables told = new AssignedVariables();
         SequencedMap<String, Play> hosts = new LinkedHashMap<>();
         Optional<Play> open = Optional.empty();
@@ -41,8 +40,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
                 told.learn(play);
                 for (Task task : play.tasks()) {
                     if (task.delegateTo().isPresent()) {
-                        boolean complete =
-                                new DelegatedTask(play, task, inventory, told, problems).in(hosts);
+                        boolean complete = new DelegatedTask(play, task, inventory, told, problems).in(hosts);
                         open = complete ? open : open.or(() -> Optional.of(play));
                     }
                 }
@@ -53,17 +51,14 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
 
     /** A delegated task. */
     private record DelegatedTask(
-            Play play,
-            Task task,
-            Inventory inventory,
-            AssignedVariables assigned,
-            DiagnosticCollector problems) {
+            Play play, Task task, Inventory inventory, AssignedVariables assigned, DiagnosticCollector problems) {
 
         /** Adds the task's targets to {@code hosts}; returns whether all of them are known. */
         boolean in(SequencedMap<String, Play> hosts) {
             SequencedMap<String, Host> unknown = new LinkedHashMap<>();
-            boolean literal =
-                    task.delegateTo().filter(TemplatedValue.Known.class::isInstance).isPresent();
+            boolean literal = task.delegateTo()
+                    .filter(TemplatedValue.Known.class::isInstance)
+                    .isPresent();
             boolean complete = true;
             for (Host host : Planner.executors(play, task, inventory)) {
                 List<EvaluationResult> names =
@@ -82,10 +77,8 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
                 }
             }
             SourceSpan place = task.delegateTo().map(TemplatedValue::span).orElse(task.span());
-            unknown.forEach((name, host) ->
-                    problems.add(
-                            UnknownDelegateDiagnostic.named(name, place, inventory)
-                                    .note("evaluated for host `" + host.name() + "`")));
+            unknown.forEach((name, host) -> problems.add(UnknownDelegateDiagnostic.named(name, place, inventory)
+                    .note("evaluated for host `" + host.name() + "`")));
             return complete;
         }
     }

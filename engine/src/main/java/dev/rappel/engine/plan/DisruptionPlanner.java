@@ -40,8 +40,7 @@ final class DisruptionPlanner {
         static boolean isRelevant(List<Act> acts) {
             return acts.stream()
                     .flatMap(act -> act.effects().stream())
-                    .anyMatch(effect ->
-                            effect instanceof Disruption || effect instanceof ServiceStart);
+                    .anyMatch(effect -> effect instanceof Disruption || effect instanceof ServiceStart);
         }
     }
 
@@ -63,15 +62,11 @@ final class DisruptionPlanner {
 
     /** What the guards found for one act. */
     private record Finding(
-            Act act,
-            List<AffectedMember> members,
-            List<AffectedMember> leaders,
-            Optional<Failure> failure) {}
+            Act act, List<AffectedMember> members, List<AffectedMember> leaders, Optional<Failure> failure) {}
 
     private final Parallel parallel;
     private final Map<String, List<Stop>> stoppedByHost = new HashMap<>();
-    private final Map<AffectedMember.ClusterKey, List<AffectedMember>> stoppedByCluster =
-            new HashMap<>();
+    private final Map<AffectedMember.ClusterKey, List<AffectedMember>> stoppedByCluster = new HashMap<>();
     private final Map<Disruption.Target, Set<String>> startedOn = new HashMap<>();
 
     DisruptionPlanner(Parallel parallel) {
@@ -122,8 +117,7 @@ final class DisruptionPlanner {
 
         private final Set<String> leaders = ConcurrentHashMap.newKeySet();
         private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
-        private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters =
-                new LinkedHashMap<>();
+        private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters = new LinkedHashMap<>();
         private final List<Map<String, List<PlannedOutcome>>> outcomes;
 
         PlaySimulation(
@@ -138,15 +132,10 @@ final class DisruptionPlanner {
             this.partitions = partitions;
             this.calls = calls;
             this.access = access;
-            this.outcomes =
-                    plan.tasks().stream()
-                            .map(task ->
-                                    task.outlooks().stream()
-                                            .collect(
-                                                    Collectors.toMap(
-                                                            TaskPlan.HostOutlook::host,
-                                                            TaskPlan.HostOutlook::turns)))
-                            .toList();
+            this.outcomes = plan.tasks().stream()
+                    .map(task -> task.outlooks().stream()
+                            .collect(Collectors.toMap(TaskPlan.HostOutlook::host, TaskPlan.HostOutlook::turns)))
+                    .toList();
         }
 
         PlayPlan run(Order order) throws Failure, InterruptedException {
@@ -154,26 +143,20 @@ final class DisruptionPlanner {
             List<String> hosts = new ArrayList<>();
             for (String name : partitions.names()) {
                 Set<String> members = Set.copyOf(partitions.hosts(name));
-                List<String> partition = plan.hosts().stream().filter(members::contains).toList();
+                List<String> partition =
+                        plan.hosts().stream().filter(members::contains).toList();
                 if (plan.rolls() && !firstInterruption.isEmpty()) {
-                    partition =
-                            order.tiers(partition).stream()
-                                    .flatMap(tier ->
-                                            tier.stream()
-                                                    .sorted(Comparator.comparingInt(this::rank)))
-                                    .toList();
+                    partition = order.tiers(partition).stream()
+                            .flatMap(tier -> tier.stream().sorted(Comparator.comparingInt(this::rank)))
+                            .toList();
                 }
                 hosts.addAll(partition);
                 boolean serial = play.strategy().isSerial(partition.size());
                 for (List<String> batch : play.strategy().batches(partition)) {
-                    for (String host :
-                            batch.stream()
-                                    .sorted(
-                                            Comparator.comparingInt((String host) ->
-                                                            firstInterruption.getOrDefault(
-                                                                    host, -1))
-                                                    .thenComparingInt(this::rank))
-                                    .toList()) {
+                    for (String host : batch.stream()
+                            .sorted(Comparator.comparingInt((String host) -> firstInterruption.getOrDefault(host, -1))
+                                    .thenComparingInt(this::rank))
+                            .toList()) {
                         simulate(host, serial);
                     }
                 }
@@ -224,12 +207,8 @@ final class DisruptionPlanner {
         private Finding find(Call call, Act act) throws Failure, InterruptedException {
             try {
                 HostAccess host = access.to(call.ready().on(), call.ready().rights());
-                List<AffectedMember> members =
-                        finder.affectedBy(
-                                MemberFinder.guardedTargets(act),
-                                host,
-                                play.tasks().get(call.task()),
-                                call.ready());
+                List<AffectedMember> members = finder.affectedBy(
+                        MemberFinder.guardedTargets(act), host, play.tasks().get(call.task()), call.ready());
                 List<AffectedMember> leading = new ArrayList<>();
                 for (AffectedMember member : members) {
                     if (member.member().isLeader(host)) {
@@ -268,37 +247,27 @@ final class DisruptionPlanner {
         private void simulate(Place place, Call call, Finding finding, boolean serial)
                 throws Failure, InterruptedException {
             String on = call.ready().on();
-            finding.failure()
-                    .ifPresent(failure -> block(place, call, failure.getMessage(), failure.help()));
-            finding.act()
-                    .effects(ServiceStart.class)
-                    .map(ServiceStart::target)
-                    .forEach(target -> {
-                        forgetStops(
-                                on,
-                                stop ->
-                                        stop.targets().contains(target)
-                                                || stop.member().member().isStartedBy(target));
-                        startedOn.computeIfAbsent(target, _ -> new HashSet<>()).add(on);
-                    });
-            boolean lasting =
-                    MemberFinder.guardedDisruptions(finding.act()).stream()
-                            .anyMatch(
-                                    disruption -> disruption.extent() == Disruption.Extent.LASTING);
+            finding.failure().ifPresent(failure -> block(place, call, failure.getMessage(), failure.help()));
+            finding.act().effects(ServiceStart.class).map(ServiceStart::target).forEach(target -> {
+                forgetStops(
+                        on,
+                        stop -> stop.targets().contains(target)
+                                || stop.member().member().isStartedBy(target));
+                startedOn.computeIfAbsent(target, _ -> new HashSet<>()).add(on);
+            });
+            boolean lasting = MemberFinder.guardedDisruptions(finding.act()).stream()
+                    .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
             for (AffectedMember member : finding.members()) {
-                ClusterSummary summary =
-                        clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
+                ClusterSummary summary = clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
                 summary.hosts.add(on);
                 if (finding.leaders().contains(member)) {
                     summary.leader = Optional.of(on);
                 }
                 forgetStops(on, stop -> stop.member().cluster().equals(member.cluster()));
-                switch (member.member()
-                        .canSpare(access.to(on, member.rights()), situation(member, serial))) {
-                    case GuardVerdict.Allowed allowed ->
-                            summary.warnings.addAll(allowed.warnings());
-                    case GuardVerdict.Denied denied when denied.remedy().isEmpty() ->
-                            block(place, call, denied.why(), denied.help());
+                switch (member.member().canSpare(access.to(on, member.rights()), situation(member, serial))) {
+                    case GuardVerdict.Allowed allowed -> summary.warnings.addAll(allowed.warnings());
+                    case GuardVerdict.Denied denied
+                    when denied.remedy().isEmpty() -> block(place, call, denied.why(), denied.help());
                     case GuardVerdict.Denied _ -> {}
                 }
                 if (lasting && !blocked.containsKey(place)) {
@@ -336,20 +305,14 @@ final class DisruptionPlanner {
         }
 
         private TaskPlan withBlocks(TaskPlan task) {
-            return task.withOutlooks(
-                    task.outlooks().stream()
-                            .map(outlook ->
-                                    outlook.withTurns(
-                                            IntStream.range(0, outlook.turns().size())
-                                                    .mapToObj(turn ->
-                                                            blocked.getOrDefault(
-                                                                    new Place(
-                                                                            outlook.host(),
-                                                                            task.number(),
-                                                                            turn),
-                                                                    outlook.turns().get(turn)))
-                                                    .toList()))
-                            .toList());
+            return task.withOutlooks(task.outlooks().stream()
+                    .map(outlook ->
+                            outlook.withTurns(IntStream.range(0, outlook.turns().size())
+                                    .mapToObj(turn -> blocked.getOrDefault(
+                                            new Place(outlook.host(), task.number(), turn),
+                                            outlook.turns().get(turn)))
+                                    .toList()))
+                    .toList());
         }
     }
 
@@ -359,8 +322,7 @@ final class DisruptionPlanner {
         private Optional<String> leader = Optional.empty();
 
         GuardedCluster toPlan(AffectedMember.ClusterKey key) {
-            return new GuardedCluster(
-                    key.service(), key.id(), List.copyOf(hosts), leader, List.copyOf(warnings));
+            return new GuardedCluster(key.service(), key.id(), List.copyOf(hosts), leader, List.copyOf(warnings));
         }
     }
 }

@@ -57,10 +57,9 @@ public record FinishedChange(
     boolean isOutdatedBy(List<Act> earlier, boolean program) {
         return (!program || acts.stream().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT))
                 && earlier.stream()
-                        .anyMatch(act ->
-                                act.kind().changes()
-                                        && act.kind() != Act.Kind.INTERRUPT
-                                        && !act.steps().isEmpty());
+                        .anyMatch(act -> act.kind().changes()
+                                && act.kind() != Act.Kind.INTERRUPT
+                                && !act.steps().isEmpty());
     }
 
     /** Whether these acts look necessary only because the resumed run itself reversed them. */
@@ -69,16 +68,12 @@ public record FinishedChange(
                 && needed.stream()
                         .filter(act -> act.kind().changes())
                         .allMatch(act ->
-                                !isRestart(act)
-                                        && acts.stream()
-                                                .anyMatch(own -> ActSignature.sameTarget(own, act)))
-                && needed.stream()
-                        .anyMatch(act -> act.kind().changes() && act.kind() != Act.Kind.CHANGE);
+                                !isRestart(act) && acts.stream().anyMatch(own -> ActSignature.sameTarget(own, act)))
+                && needed.stream().anyMatch(act -> act.kind().changes() && act.kind() != Act.Kind.CHANGE);
     }
 
     private static boolean isRestart(Act act) {
         return act.kind() == Act.Kind.INTERRUPT
-                && act.effects(Disruption.class)
-                        .noneMatch(d -> d.extent() == Disruption.Extent.LASTING);
+                && act.effects(Disruption.class).noneMatch(d -> d.extent() == Disruption.Extent.LASTING);
     }
 }

@@ -13,11 +13,7 @@ import java.util.Optional;
  * @param warnings what the operator must know before approving
  */
 public record GuardedCluster(
-        String service,
-        Optional<String> id,
-        List<String> hosts,
-        Optional<String> leader,
-        List<String> warnings) {
+        String service, Optional<String> id, List<String> hosts, Optional<String> leader, List<String> warnings) {
     public GuardedCluster {
         hosts = List.copyOf(hosts);
         warnings = List.copyOf(warnings);

@@ -32,10 +32,8 @@ public class HostAccessWithPeers implements HostAccess {
     /** Returns access to each host of a partition, each with the same peers. */
     public static List<HostAccess> partitionHosts(Hosts hosts, List<String> names, RunAs rights) {
         return names.stream()
-                .<HostAccess>map(name ->
-                        new HostAccessWithPeers(
-                                new ReconnectingHost(hosts, name, rights),
-                                () -> partitionHosts(hosts, names, rights)))
+                .<HostAccess>map(name -> new HostAccessWithPeers(
+                        new ReconnectingHost(hosts, name, rights), () -> partitionHosts(hosts, names, rights)))
                 .toList();
     }
 
@@ -60,8 +58,7 @@ public class HostAccessWithPeers implements HostAccess {
     }
 
     @Override
-    public ByteChannel connect(String address, int port, Duration deadline)
-            throws Failure, InterruptedException {
+    public ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException {
         return host.connect(address, port, deadline);
     }
 

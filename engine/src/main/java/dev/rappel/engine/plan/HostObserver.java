@@ -14,13 +14,12 @@ public final class HostObserver {
         HostAccess get() throws Failure, InterruptedException;
     }
 
-    public static <S> S at(Host host, ObservationMethod<S> observation)
-            throws Failure, InterruptedException {
+    public static <S> S at(Host host, ObservationMethod<S> observation) throws Failure, InterruptedException {
         return switch (observation) {
             case ObservationMethod.Known<S>(S state) -> state;
             case ObservationMethod.Direct<S>(var observer) -> observer.at(host.get());
             case ObservationMethod.Scripted<S>(var script, var reader) ->
-                    reader.read(host.get().run(script));
+                reader.read(host.get().run(script));
         };
     }
 }

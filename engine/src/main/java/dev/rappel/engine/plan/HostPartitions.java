@@ -23,21 +23,15 @@ public final class HostPartitions {
     public static HostPartitions of(Play play, Inventory inventory, LearnedValues seen) {
         HostPartitions result = new HostPartitions();
         for (String name : play.hosts()) {
-            String partition =
-                    play.strategy()
-                            .partition()
-                            .flatMap(variable ->
-                                    inventory
-                                            .host(name)
-                                            .map(h ->
-                                                    play.names()
-                                                            .bindings(h, List.of(), seen.bindings(name))
-                                                            .find(variable)))
-                            .map(bound ->
-                                    bound instanceof NameBindings.Known(Value.Scalar scalar)
-                                            ? scalar.written()
-                                            : ALL)
-                            .orElse(ALL);
+            String partition = play.strategy()
+                    .partition()
+                    .flatMap(variable -> inventory
+                            .host(name)
+                            .map(h -> play.names()
+                                    .bindings(h, List.of(), seen.bindings(name))
+                                    .find(variable)))
+                    .map(bound -> bound instanceof NameBindings.Known(Value.Scalar scalar) ? scalar.written() : ALL)
+                    .orElse(ALL);
             result.parts.computeIfAbsent(partition, _ -> new ArrayList<>()).add(name);
         }
         return result;
@@ -57,9 +51,6 @@ public final class HostPartitions {
 
     /** Returns all hosts of the partition that contains {@code host}. */
     public List<String> partitionOf(String host) {
-        return parts.values().stream()
-                .filter(p -> p.contains(host))
-                .findFirst()
-                .orElse(List.of(host));
+        return parts.values().stream().filter(p -> p.contains(host)).findFirst().orElse(List.of(host));
     }
 }

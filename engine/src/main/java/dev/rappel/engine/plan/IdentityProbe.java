@@ -15,20 +15,22 @@ public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts
     /**
      * Returns the identities that a plan of these plays is bound to; none if it changes nothing.
      */
-    public List<HostIdentity> of(List<PlayPlan> plays, int forks)
-            throws Failure, InterruptedException {
-        boolean mayChange =
-                plays.stream()
-                        .flatMap(play -> play.tasks().stream())
-                        .flatMap(task -> task.outlooks().stream())
-                        .flatMap(outlook -> outlook.turns().stream())
-                        .anyMatch(PlannedOutcome::mayChange);
+    public List<HostIdentity> of(List<PlayPlan> plays, int forks) throws Failure, InterruptedException {
+        boolean mayChange = plays.stream()
+                .flatMap(play -> play.tasks().stream())
+                .flatMap(task -> task.outlooks().stream())
+                .flatMap(outlook -> outlook.turns().stream())
+                .anyMatch(PlannedOutcome::mayChange);
         if (!mayChange) {
             return List.of();
         }
-        List<String> names =
-                plays.stream().flatMap(play -> play.hosts().stream()).distinct().sorted().toList();
-        return new Parallel(forks).map(names, this::on).stream().flatMap(List::stream).toList();
+        List<String> names = plays.stream()
+                .flatMap(play -> play.hosts().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return new Parallel(forks)
+                .map(names, this::on).stream().flatMap(List::stream).toList();
     }
 
     /** Returns the identities on one host, skipping services that do not respond. */
@@ -36,9 +38,7 @@ public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts
         List<HostIdentity> identities = new ArrayList<>();
         for (CallResolver.Client client : calls.clients(inventory.host(host).orElseThrow())) {
             try {
-                identities.add(
-                        new HostIdentity(
-                                host, client.service().identify(hosts.to(host, client.rights()))));
+                identities.add(new HostIdentity(host, client.service().identify(hosts.to(host, client.rights()))));
             } catch (Failure unavailable) {
                 // Whether the service must be up is for the tasks and guards to decide.
             }

@@ -21,12 +21,11 @@ public final class IncludeConditionEvaluator {
 
     /** Evaluates, for one host, the includes that start at the given task. */
     public static void enter(Play play, int task, Host host, LearnedValues values) {
-        List<String> enclosing =
-                task == 0
-                        ? List.of()
-                        : play.tasks().get(task - 1).includes().stream()
-                                .map(ConditionalInclude::id)
-                                .toList();
+        List<String> enclosing = task == 0
+                ? List.of()
+                : play.tasks().get(task - 1).includes().stream()
+                        .map(ConditionalInclude::id)
+                        .toList();
         NameBindings seen = values.bindings(host.name());
         for (ConditionalInclude include : play.tasks().get(task).includes()) {
             if (!enclosing.contains(include.id())) {
@@ -39,8 +38,7 @@ public final class IncludeConditionEvaluator {
         }
     }
 
-    private static void decide(
-            Play play, ConditionalInclude include, Host host, LearnedValues values) {
+    private static void decide(Play play, ConditionalInclude include, Host host, LearnedValues values) {
         TrackedNameBindings earlier = new TrackedNameBindings(values.bindings(host.name()));
         Optional<CallResolution> blocker = evaluate(play, include, host, earlier);
         if (!earlier.used()) {
@@ -53,7 +51,7 @@ public final class IncludeConditionEvaluator {
         }
         switch (blocker.get()) {
             case CallResolution.Skipped(String condition) ->
-                    values.put(host.name(), include.id(), new Value.Bool(false, condition));
+                values.put(host.name(), include.id(), new Value.Bool(false, condition));
             case CallResolution.Later _ -> values.markUnknown(host.name(), include.id());
             // The task evaluates the condition again and reports the error.
             default -> values.put(host.name(), include.id(), new Value.Nothing());
@@ -62,8 +60,7 @@ public final class IncludeConditionEvaluator {
 
     private static Optional<CallResolution> evaluate(
             Play play, ConditionalInclude include, Host host, NameBindings seen) {
-        return ConditionEvaluator.firstUnmet(
-                include.when(), play.names().bindings(host, include.vars(), seen));
+        return ConditionEvaluator.firstUnmet(include.when(), play.names().bindings(host, include.vars(), seen));
     }
 
     /** Returns why the enclosing includes prevent a task from running on a host, if they do. */
@@ -108,9 +105,8 @@ public final class IncludeConditionEvaluator {
             Play play, ConditionalInclude include, Host host, NameBindings seen) {
         return switch (seen.find(include.id())) {
             case NameBindings.Known(Value.Bool(boolean truth, String condition)) ->
-                    truth ? Optional.empty() : Optional.of(new CallResolution.Skipped(condition));
-            case NameBindings.Unknown _ ->
-                    Optional.of(new CallResolution.Later(unknown(include, seen)));
+                truth ? Optional.empty() : Optional.of(new CallResolution.Skipped(condition));
+            case NameBindings.Unknown _ -> Optional.of(new CallResolution.Later(unknown(include, seen)));
             default -> evaluate(play, include, host, seen);
         };
     }

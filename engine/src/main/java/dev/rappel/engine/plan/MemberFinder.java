@@ -30,10 +30,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
 
     /** The members that an act of a task takes down; none if the play allows an outage. */
     public List<AffectedMember> affectedBy(
-            List<Disruption.Target> targets,
-            HostAccess host,
-            Task task,
-            CallResolution.Ready<?, ?> ready)
+            List<Disruption.Target> targets, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
         return find(
                 targets,
@@ -43,13 +40,8 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     }
 
     /** All members on a host, for ordering hosts before their tasks are evaluated. */
-    public List<AffectedMember> allOn(HostAccess host, RunAs rights)
-            throws Failure, InterruptedException {
-        return find(
-                List.of(new Disruption.WholeHost()),
-                host,
-                rights,
-                new Settings(List.of(), _ -> Optional.empty()));
+    public List<AffectedMember> allOn(HostAccess host, RunAs rights) throws Failure, InterruptedException {
+        return find(List.of(new Disruption.WholeHost()), host, rights, new Settings(List.of(), _ -> Optional.empty()));
     }
 
     /** The disruptions of an act that service guards must allow. */
@@ -83,9 +75,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
         private final List<VariableLayers.Layer> taskVariables;
         private final Function<String, Optional<Record>> arguments;
 
-        Settings(
-                List<VariableLayers.Layer> taskVariables,
-                Function<String, Optional<Record>> arguments) {
+        Settings(List<VariableLayers.Layer> taskVariables, Function<String, Optional<Record>> arguments) {
             this.taskVariables = taskVariables;
             this.arguments = arguments;
         }
@@ -97,19 +87,17 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
 
         @Override
         public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
-            NameBindings names =
-                    play.names()
-                            .bindings(
-                                    play.names().host(host).orElseThrow(),
-                                    taskVariables,
-                                    values.bindings(host),
-                                    calls.secrets()::add);
+            NameBindings names = play.names()
+                    .bindings(
+                            play.names().host(host).orElseThrow(),
+                            taskVariables,
+                            values.bindings(host),
+                            calls.secrets()::add);
             RecordSchema<R> schema = RecordSchema.of(type);
             SequencedMap<String, Value> given = new LinkedHashMap<>();
             List<String> variables = new ArrayList<>();
             for (RecordSchema.Component component : schema.components()) {
-                if (component.variable().map(names::find).orElse(null)
-                        instanceof NameBindings.Known(Value value)) {
+                if (component.variable().map(names::find).orElse(null) instanceof NameBindings.Known(Value value)) {
                     if (component.type() instanceof ValueType.Secret) {
                         SecretTexts.maskAll(value, calls.secrets()::add);
                     }
@@ -119,12 +107,10 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
             }
             DiagnosticCollector problems = new DiagnosticCollector();
             return schema.decode(YamlNodes.of(new Value.MapValue(given), play.span()), problems)
-                    .orElseThrow(() ->
-                            Failure.of(
-                                            Failure.Kind.INVALID,
-                                            "a service guard cannot use the variables of " + host)
-                                    .why(problems.sorted().getFirst().title())
-                                    .help("check " + String.join(", ", variables)));
+                    .orElseThrow(() -> Failure.of(
+                                    Failure.Kind.INVALID, "a service guard cannot use the variables of " + host)
+                            .why(problems.sorted().getFirst().title())
+                            .help("check " + String.join(", ", variables)));
         }
     }
 }

@@ -32,8 +32,7 @@ import java.util.SequencedMap;
 public final class MissingLocalFileCheck {
     private final Inventory inventory;
     private final AssignedVariables told = new AssignedVariables();
-    private final SequencedMap<String, SequencedMap<SourceSpan, TemplatedValue>> missing =
-            new LinkedHashMap<>();
+    private final SequencedMap<String, SequencedMap<SourceSpan, TemplatedValue>> missing = new LinkedHashMap<>();
 
     private MissingLocalFileCheck(Inventory inventory) {
         this.inventory = inventory;
@@ -53,10 +52,8 @@ public final class MissingLocalFileCheck {
         return all;
     }
 
-    private static Diagnostic diagnostic(
-            String path, SequencedMap<SourceSpan, TemplatedValue> places) {
-        Diagnostic told =
-                CallBuilder.unreadable(path, places.firstEntry().getValue(), "no such file");
+    private static Diagnostic diagnostic(String path, SequencedMap<SourceSpan, TemplatedValue> places) {
+        Diagnostic told = CallBuilder.unreadable(path, places.firstEntry().getValue(), "no such file");
         for (SourceSpan place : places.keySet()) {
             if (!place.equals(places.firstEntry().getKey())) {
                 told = told.related(place, "also used here");
@@ -68,9 +65,7 @@ public final class MissingLocalFileCheck {
     private void task(Play play, Task task) {
         for (Map.Entry<String, TemplatedValue> argument : task.arguments().entrySet()) {
             TemplatedValue given =
-                    argument.getValue()
-                                    instanceof
-                                    TemplatedValue.Fallback(String _, TemplatedValue value)
+                    argument.getValue() instanceof TemplatedValue.Fallback(String _, TemplatedValue value)
                             ? value
                             : argument.getValue();
             if (given instanceof TemplatedValue.Filled path
@@ -90,17 +85,14 @@ public final class MissingLocalFileCheck {
     private void file(Play play, Task task, Host host, TemplatedValue.Filled path) {
         NameBindings names = play.names().bindings(host, task.vars(), told.on(host.name()));
         if (task.conditions().stream().allMatch(condition -> holds(condition, names))
-                && TemplatedValueEvaluator.evaluate(path, names)
-                        instanceof EvaluationResult.Known(Value.Scalar value)
+                && TemplatedValueEvaluator.evaluate(path, names) instanceof EvaluationResult.Known(Value.Scalar value)
                 && isMissing(value.written(), path)) {
-            missing.computeIfAbsent(value.written(), _ -> new LinkedHashMap<>())
-                    .putIfAbsent(path.span(), path);
+            missing.computeIfAbsent(value.written(), _ -> new LinkedHashMap<>()).putIfAbsent(path.span(), path);
         }
     }
 
     private static boolean holds(Expression condition, NameBindings names) {
-        return condition.evaluate(names)
-                        instanceof EvaluationResult.Known(Value.Bool(boolean truth, String _))
+        return condition.evaluate(names) instanceof EvaluationResult.Known(Value.Bool(boolean truth, String _))
                 && truth;
     }
 

@@ -48,10 +48,7 @@ public final class OfflineTaskCheck {
      * @param secrets the secrets that {@code calls} registers
      */
     public static List<Diagnostic> errors(
-            List<Playbook> playbooks,
-            CallResolver calls,
-            Inventory inventory,
-            KnownSecrets secrets) {
+            List<Playbook> playbooks, CallResolver calls, Inventory inventory, KnownSecrets secrets) {
         OfflineTaskCheck check = new OfflineTaskCheck(calls, inventory, secrets);
         List<Diagnostic> invalid = new ArrayList<>();
         for (Playbook playbook : playbooks) {
@@ -73,19 +70,15 @@ public final class OfflineTaskCheck {
         return play.hosts().stream()
                 .limit(1)
                 .flatMap(name -> inventory.host(name).stream())
-                .flatMap(host ->
-                        calls.iterations(play, task, host, told.on(host.name())).stream()
-                                .map(iteration -> iteration.prepare(told.on(host.name()))))
+                .flatMap(host -> calls.iterations(play, task, host, told.on(host.name())).stream()
+                        .map(iteration -> iteration.prepare(told.on(host.name()))))
                 .filter(call -> call instanceof CallResolution.Ready<?, ?> r && r.mayChangeHost())
                 .findFirst()
-                .map(_ ->
-                        Diagnostic.error(
-                                        PlaybookErrorCode.STRATEGY,
-                                        "guard tasks must be read-only, but this task may change the host",
-                                        task.span())
-                                .help(
-                                        "use `uri`, `assert` or `stat`, or `command` with"
-                                                + " `read_only: true`"));
+                .map(_ -> Diagnostic.error(
+                                PlaybookErrorCode.STRATEGY,
+                                "guard tasks must be read-only, but this task may change the host",
+                                task.span())
+                        .help("use `uri`, `assert` or `stat`, or `command` with" + " `read_only: true`"));
     }
 
     /**
@@ -129,7 +122,8 @@ public final class OfflineTaskCheck {
         Diagnostic noted = invalid.note("on `" + host.name() + "`");
         for (String name : used) {
             if (names.find(name) instanceof NameBindings.Absent && !name.equals("item")) {
-                String hint = calls.publisher(name).map(m -> ": `" + m + "` sets it").orElse("");
+                String hint =
+                        calls.publisher(name).map(m -> ": `" + m + "` sets it").orElse("");
                 noted = noted.note("no selected task sets `" + name + "` on that host" + hint);
             }
         }

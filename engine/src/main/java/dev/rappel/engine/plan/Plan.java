@@ -33,12 +33,7 @@ public record Plan(
     }
 
     /** A plan that is bound to no service and resumes no run. */
-    public Plan(
-            String id,
-            Instant made,
-            PlanRequest asked,
-            List<FileHash> files,
-            List<PlayPlan> plays) {
+    public Plan(String id, Instant made, PlanRequest asked, List<FileHash> files, List<PlayPlan> plays) {
         this(id, made, asked, files, plays, List.of(), ResumeState.NONE, false);
     }
 
@@ -69,14 +64,12 @@ public record Plan(
      */
     public List<String> replacements(List<HostIdentity> now) {
         return now.stream()
-                .filter(current ->
-                        identities.stream()
-                                .noneMatch(known ->
-                                        known.identity().id().equals(current.identity().id())))
-                .flatMap(current ->
-                        identities.stream()
-                                .filter(planned -> planned.isReplacedBy(current))
-                                .map(planned -> planned.describeReplacement(current)))
+                .filter(current -> identities.stream()
+                        .noneMatch(known ->
+                                known.identity().id().equals(current.identity().id())))
+                .flatMap(current -> identities.stream()
+                        .filter(planned -> planned.isReplacedBy(current))
+                        .map(planned -> planned.describeReplacement(current)))
                 .toList();
     }
 }

@@ -50,11 +50,8 @@ public final class PlanDifference {
             }
             if (unused.removeIf(old -> old.path().equals(file.path()))) {
                 lines.add(file.path() + " has changed");
-            } else if (!unused.removeIf(
-                    old ->
-                            isMoved(old, file)
-                                    && now.files().stream()
-                                            .noneMatch(f -> f.path().equals(old.path())))) {
+            } else if (!unused.removeIf(old -> isMoved(old, file)
+                    && now.files().stream().noneMatch(f -> f.path().equals(old.path())))) {
                 lines.add(file.path() + " is new since the plan was made");
             }
         }
@@ -77,27 +74,22 @@ public final class PlanDifference {
                     .filter(planned::isReplacedBy)
                     .forEach(current -> lines.add(planned.describeReplacement(current)));
         }
-        boolean outage =
-                now.outlooks()
-                        .flatMap(outcome -> outcome.changingActs().stream())
-                        .flatMap(act -> act.effects(Disruption.class))
-                        .anyMatch(d -> d.extent() == Disruption.Extent.OUTAGE);
+        boolean outage = now.outlooks()
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .flatMap(act -> act.effects(Disruption.class))
+                .anyMatch(d -> d.extent() == Disruption.Extent.OUTAGE);
         if (outage) {
             // An outage needs positive evidence that it hits the cluster that was approved.
             now.identities().stream()
                     .map(HostIdentity::identity)
                     .filter(ServiceIdentity::serving)
-                    .filter(current ->
-                            saved.identities().stream()
-                                    .noneMatch(planned ->
-                                            planned.identity().id().equals(current.id())
-                                                    || now.identities().stream()
-                                                            .anyMatch(planned::isReplacedBy)))
+                    .filter(current -> saved.identities().stream()
+                            .noneMatch(planned -> planned.identity().id().equals(current.id())
+                                    || now.identities().stream().anyMatch(planned::isReplacedBy)))
                     .distinct()
-                    .forEach(current ->
-                            lines.add(
-                                    "%s cluster %s is serving, and the plan does not record that it was made for this cluster"
-                                            .formatted(current.service(), current.id())));
+                    .forEach(current -> lines.add(
+                            "%s cluster %s is serving, and the plan does not record that it was made for this cluster"
+                                    .formatted(current.service(), current.id())));
         }
     }
 
@@ -125,34 +117,25 @@ public final class PlanDifference {
             lines.add(play + " now allows an outage");
         }
         for (GuardedCluster cluster : after.clusters()) {
-            List<String> approved =
-                    before.clusters().stream()
-                            .filter(c ->
-                                    c.service().equals(cluster.service())
-                                            && !Collections.disjoint(c.hosts(), cluster.hosts()))
-                            .flatMap(c -> c.id().stream())
-                            .toList();
+            List<String> approved = before.clusters().stream()
+                    .filter(c ->
+                            c.service().equals(cluster.service()) && !Collections.disjoint(c.hosts(), cluster.hosts()))
+                    .flatMap(c -> c.id().stream())
+                    .toList();
             if (!approved.isEmpty() && cluster.id().filter(approved::contains).isEmpty()) {
-                lines.add(
-                        "%s was planned for %s cluster %s, but now interrupts %s"
-                                .formatted(
-                                        play,
-                                        cluster.service(),
-                                        String.join(", ", approved),
-                                        cluster.id()
-                                                .map(id -> "cluster " + id)
-                                                .orElse("a cluster that cannot be identified")));
+                lines.add("%s was planned for %s cluster %s, but now interrupts %s"
+                        .formatted(
+                                play,
+                                cluster.service(),
+                                String.join(", ", approved),
+                                cluster.id().map(id -> "cluster " + id).orElse("a cluster that cannot be identified")));
             }
         }
         for (int t = 0; t < after.tasks().size(); t++) {
             TaskPlan task = after.tasks().get(t);
             for (TaskPlan.HostOutlook outlook : task.outlooks()) {
                 if (!isApproved(before, after, t, outlook)) {
-                    lines.add(
-                            outlook.host()
-                                    + ": \""
-                                    + task.title()
-                                    + "\" would make different changes");
+                    lines.add(outlook.host() + ": \"" + task.title() + "\" would make different changes");
                 }
             }
             if (before.tasks().get(t).outlooks().size() != task.outlooks().size()) {
@@ -161,38 +144,28 @@ public final class PlanDifference {
         }
     }
 
-    private boolean isApproved(
-            PlayPlan before, PlayPlan after, int number, TaskPlan.HostOutlook now) {
+    private boolean isApproved(PlayPlan before, PlayPlan after, int number, TaskPlan.HostOutlook now) {
         TaskPlan saved = before.tasks().get(number);
         TaskPlan task = after.tasks().get(number);
         String host = now.host();
-        List<Act> roleActs =
-                task.outlooks().stream()
-                        .flatMap(outlook -> acts(outlook.turns()).stream())
-                        .filter(Act::followsRole)
-                        .toList();
-        List<Act> needed =
-                acts(now.turns()).stream()
-                        .filter(act -> !RoleApproval.covers(before, saved, host, act))
-                        .toList();
-        Predicate<List<PlannedOutcome>> approves =
-                outcomes -> {
-                    if (!outcomes.isEmpty()
-                            && outcomes.stream().allMatch(PlannedOutcome.Later.class::isInstance)) {
-                        return true;
-                    }
-                    // Legacy plans do not mark the acts that follow a role.
-                    List<Act> planned =
-                            acts(outcomes).stream()
-                                    .filter(act ->
-                                            !act.followsRole()
-                                                    && roleActs.stream()
-                                                            .noneMatch(role ->
-                                                                    ActSignature.sameTarget(
-                                                                            role, act)))
-                                    .toList();
-                    return (isLater(outcomes) || !isLater(now.turns())) && areSame(planned, needed);
-                };
+        List<Act> roleActs = task.outlooks().stream()
+                .flatMap(outlook -> acts(outlook.turns()).stream())
+                .filter(Act::followsRole)
+                .toList();
+        List<Act> needed = acts(now.turns()).stream()
+                .filter(act -> !RoleApproval.covers(before, saved, host, act))
+                .toList();
+        Predicate<List<PlannedOutcome>> approves = outcomes -> {
+            if (!outcomes.isEmpty() && outcomes.stream().allMatch(PlannedOutcome.Later.class::isInstance)) {
+                return true;
+            }
+            // Legacy plans do not mark the acts that follow a role.
+            List<Act> planned = acts(outcomes).stream()
+                    .filter(act -> !act.followsRole()
+                            && roleActs.stream().noneMatch(role -> ActSignature.sameTarget(role, act)))
+                    .toList();
+            return (isLater(outcomes) || !isLater(now.turns())) && areSame(planned, needed);
+        };
         if (saved.on(host).isEmpty()) {
             // A run_once task runs on the first host of its batch, which may differ from the saved
             // plan's.
@@ -215,13 +188,14 @@ public final class PlanDifference {
     }
 
     private static List<Act> acts(List<PlannedOutcome> outcomes) {
-        return outcomes.stream().flatMap(outcome -> outcome.changingActs().stream()).toList();
+        return outcomes.stream()
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .toList();
     }
 
     private boolean areSame(List<Act> planned, List<Act> needed) {
         return planned.size() == needed.size()
-                && IntStream.range(0, planned.size())
-                        .allMatch(i -> isSame(planned.get(i), needed.get(i)));
+                && IntStream.range(0, planned.size()).allMatch(i -> isSame(planned.get(i), needed.get(i)));
     }
 
     private boolean isSame(Act planned, Act needed) {

@@ -29,30 +29,23 @@ public final class PlanFile {
     public static void write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
         Path temp = file.resolveSibling("." + file.getFileName() + ".part");
         try {
-            byte[] bytes =
-                    (new ObjectMapper()
-                                            .writerWithDefaultPrettyPrinter()
-                                            .writeValueAsString(new PlanJson(secrets).write(plan))
-                                    + "\n")
-                            .getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = (new ObjectMapper()
+                                    .writerWithDefaultPrettyPrinter()
+                                    .writeValueAsString(new PlanJson(secrets).write(plan))
+                            + "\n")
+                    .getBytes(StandardCharsets.UTF_8);
             Files.deleteIfExists(temp);
-            try (FileChannel channel =
-                    FileChannel.open(
-                            temp,
-                            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rw-------")))) {
+            try (FileChannel channel = FileChannel.open(
+                    temp,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
                 ByteBuffer buffer = ByteBuffer.wrap(bytes);
                 while (buffer.hasRemaining()) {
                     channel.write(buffer);
                 }
                 channel.force(true);
             }
-            Files.move(
-                    temp,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             discard(temp);
             throw writeFailure(file, e);
@@ -69,23 +62,19 @@ public final class PlanFile {
 
     /** Explains a failed write; the exception's own message is often just the path. */
     private static Failure writeFailure(Path file, IOException e) {
-        Failure failure =
-                Failure.of(Failure.Kind.REFUSED, "cannot write the plan to " + file).cause(e);
+        Failure failure = Failure.of(Failure.Kind.REFUSED, "cannot write the plan to " + file)
+                .cause(e);
         Path directory = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
-            return failure.why("it is a directory")
-                    .help("specify a file: --out " + file.resolve("plan.json"));
+            return failure.why("it is a directory").help("specify a file: --out " + file.resolve("plan.json"));
         } else if (directory != null && !Files.isDirectory(directory)) {
-            return failure.why("no such directory: " + directory)
-                    .help("create it: mkdir -p " + directory);
+            return failure.why("no such directory: " + directory).help("create it: mkdir -p " + directory);
         }
-        String why =
-                switch (e) {
-                    case AccessDeniedException _ -> "no permission to write to " + directory;
-                    case FileSystemException f when f.getReason() != null ->
-                            String.valueOf(f.getReason());
-                    default -> String.valueOf(e.getMessage());
-                };
+        String why = switch (e) {
+            case AccessDeniedException _ -> "no permission to write to " + directory;
+            case FileSystemException f when f.getReason() != null -> String.valueOf(f.getReason());
+            default -> String.valueOf(e.getMessage());
+        };
         return failure.why(why).help("choose another path with --out FILE");
     }
 

@@ -42,24 +42,22 @@ public final class PlanJson {
         node.put("made", plan.made().toString());
         node.set("asked", asked(plan.asked()));
         ArrayNode files = node.putArray("files");
-        plan.files()
-                .forEach(f -> {
-                    ObjectNode file = files.addObject();
-                    file.set("path", texts.text(f.path()));
-                    file.put("sha256", f.sha256());
-                });
+        plan.files().forEach(f -> {
+            ObjectNode file = files.addObject();
+            file.set("path", texts.text(f.path()));
+            file.put("sha256", f.sha256());
+        });
         ArrayNode plays = node.putArray("plays");
         plan.plays().forEach(p -> plays.add(play(p)));
         if (!plan.legacy()) {
             ArrayNode identities = node.putArray("identities");
             plan.identities()
-                    .forEach(i ->
-                            identities
-                                    .addObject()
-                                    .put("host", i.host())
-                                    .put("service", i.identity().service())
-                                    .put("id", i.identity().id())
-                                    .put("serving", i.identity().serving()));
+                    .forEach(i -> identities
+                            .addObject()
+                            .put("host", i.host())
+                            .put("service", i.identity().service())
+                            .put("id", i.identity().id())
+                            .put("serving", i.identity().serving()));
         }
         if (!plan.resumed().equals(ResumeState.NONE)) {
             node.set("resumed", ResumeStateJson.write(plan.resumed(), texts, acts));
@@ -176,19 +174,14 @@ public final class PlanJson {
         }
         if (node.path("format").asInt() != FORMAT) {
             throw new IllegalArgumentException(
-                    "the plan has format "
-                            + node.path("format").asText()
-                            + ", and this rappel reads format "
-                            + FORMAT);
+                    "the plan has format " + node.path("format").asText() + ", and this rappel reads format " + FORMAT);
         }
         try {
             return new Plan(
                     text(node, "id"),
                     Instant.parse(text(node, "made")),
                     readAsked(node.path("asked")),
-                    each(
-                            node.path("files"),
-                            f -> new Plan.FileHash(text(f, "path"), text(f, "sha256"))),
+                    each(node.path("files"), f -> new Plan.FileHash(text(f, "path"), text(f, "sha256"))),
                     each(node.path("plays"), PlanJson::readPlay),
                     each(node.path("identities"), PlanJson::readIdentity),
                     ResumeStateJson.read(node.path("resumed")),
@@ -202,7 +195,9 @@ public final class PlanJson {
         return new HostIdentity(
                 text(node, "host"),
                 new ServiceIdentity(
-                        text(node, "service"), text(node, "id"), node.path("serving").asBoolean()));
+                        text(node, "service"),
+                        text(node, "id"),
+                        node.path("serving").asBoolean()));
     }
 
     private static PlanRequest readAsked(JsonNode node) {
@@ -245,37 +240,28 @@ public final class PlanJson {
                 text(node, "where"),
                 each(
                         node.path("follows"),
-                        f -> new TaskPlan.Followed(f.path("play").asInt(), f.path("task").asInt())),
+                        f -> new TaskPlan.Followed(
+                                f.path("play").asInt(), f.path("task").asInt())),
                 strings(node.path("changed_earlier")),
                 each(
                         node.path("hosts"),
-                        h ->
-                                new TaskPlan.HostOutlook(
-                                        text(h, "host"),
-                                        each(h.path("turns"), PlanJson::readOutlook))));
+                        h -> new TaskPlan.HostOutlook(text(h, "host"), each(h.path("turns"), PlanJson::readOutlook))));
     }
 
     private static PlannedOutcome readOutlook(JsonNode node) {
         return switch (text(node, "outlook")) {
             case "same" ->
-                    new PlannedOutcome.Same(
-                            node.has("message")
-                                    ? Optional.of(text(node, "message"))
-                                    : Optional.empty());
+                new PlannedOutcome.Same(node.has("message") ? Optional.of(text(node, "message")) : Optional.empty());
             case "acts" -> {
                 List<Act> planned = each(node.path("acts"), ActJson::act);
                 yield new PlannedOutcome.Acts(
                         planned,
-                        node.has("cannot_undo")
-                                ? Optional.of(text(node, "cannot_undo"))
-                                : Optional.empty(),
+                        node.has("cannot_undo") ? Optional.of(text(node, "cannot_undo")) : Optional.empty(),
                         new TreeSet<>(strings(node.path("unknown"))));
             }
             case "later" -> new PlannedOutcome.Later(text(node, "because"));
             case "skipped" -> new PlannedOutcome.Skipped(text(node, "because"));
-            case "blocked" ->
-                    new PlannedOutcome.Blocked(
-                            text(node, "what"), text(node, "why"), text(node, "help"));
+            case "blocked" -> new PlannedOutcome.Blocked(text(node, "what"), text(node, "why"), text(node, "help"));
             case String other -> throw new IllegalArgumentException("unknown outlook: " + other);
         };
     }

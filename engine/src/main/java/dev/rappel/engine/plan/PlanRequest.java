@@ -35,9 +35,7 @@ public record PlanRequest(
     /** Summarizes the playbooks and inventories in one line. */
     public String line() {
         String what = String.join(", ", playbooks);
-        return inventories.isEmpty()
-                ? what
-                : what + "   inventory " + String.join(", ", inventories);
+        return inventories.isEmpty() ? what : what + "   inventory " + String.join(", ", inventories);
     }
 
     /**
@@ -69,8 +67,6 @@ public record PlanRequest(
 
     /** Quotes one argument for a POSIX shell. */
     private static String quoted(String argument) {
-        return argument.matches("[\\w@%+=:,./-]+")
-                ? argument
-                : "'" + argument.replace("'", "'\\''") + "'";
+        return argument.matches("[\\w@%+=:,./-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

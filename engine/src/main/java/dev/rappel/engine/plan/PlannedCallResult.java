@@ -36,8 +36,7 @@ record PlannedCallResult(
 
     /** A call whose outcome cannot be known yet. */
     static PlannedCallResult later(String because) {
-        return new PlannedCallResult(
-                new PlannedOutcome.Later(because), Optional.empty(), Optional.empty(), false);
+        return new PlannedCallResult(new PlannedOutcome.Later(because), Optional.empty(), Optional.empty(), false);
     }
 
     static PlannedCallResult of(PlannedOutcome outcome) {
@@ -90,22 +89,11 @@ record PlannedCallResult(
         S state;
         Change<S> change;
         try {
-            Optional<CallResolution.Ready.Recalled<A, S>> recalled =
-                    ready.recall(
-                            before.here(),
-                            call ->
-                                    module.predict(
-                                            HostObserver.at(host, module.observe(call)),
-                                            call,
-                                            before.here()));
+            Optional<CallResolution.Ready.Recalled<A, S>> recalled = ready.recall(
+                    before.here(),
+                    call -> module.predict(HostObserver.at(host, module.observe(call)), call, before.here()));
             if (recalled.isPresent() && !(changed && module.seesAnything(ready.call()))) {
-                return same(
-                        module,
-                        recalled.get().state(),
-                        recalled.get().ready(),
-                        task,
-                        names,
-                        before.changes());
+                return same(module, recalled.get().state(), recalled.get().ready(), task, names, before.changes());
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), before.here());
@@ -125,14 +113,12 @@ record PlannedCallResult(
         }
         return switch (change) {
             case Change.None<S>() ->
-                    changed && module.seesAnything(ready.call())
-                            ? later(EARLIER)
-                            : same(module, state, ready, task, names, before.changes());
+                changed && module.seesAnything(ready.call())
+                        ? later(EARLIER)
+                        : same(module, state, ready, task, names, before.changes());
             case Change.Some<S> some -> acts(module, state, ready, some);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
-                    before.lifts(lifted)
-                            ? later(EARLIER)
-                            : of(new PlannedOutcome.Blocked(ready.title(), why, help));
+                before.lifts(lifted) ? later(EARLIER) : of(new PlannedOutcome.Blocked(ready.title(), why, help));
         };
     }
 
@@ -147,14 +133,11 @@ record PlannedCallResult(
             Task task,
             NameBindings names,
             boolean afterChanges) {
-        Value.MapValue result =
-                RegisteredResultBuilder.of(
-                        module.result(state, ready.call()), ready.changedEarlier());
+        Value.MapValue result = RegisteredResultBuilder.of(module.result(state, ready.call()), ready.changedEarlier());
         if (task.retry().isPresent()) {
             NameBindings own = task.register().map(r -> names.with(r, result)).orElse(names);
             for (Expression until : task.retry().get().until()) {
-                if (!(until.evaluate(own)
-                                instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)))
+                if (!(until.evaluate(own) instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)))
                         || !truth) {
                     return afterChanges ? later(EARLIER) : later("retries until " + until.text());
                 }
@@ -162,12 +145,10 @@ record PlannedCallResult(
         }
         Optional<Module.Message> message = module.message(state, ready.call());
         return new PlannedCallResult(
-                new PlannedOutcome.Same(
-                        message.filter(m -> m.verbosity() == 0)
-                                .flatMap(m ->
-                                        m.value() instanceof Value.Scalar text
-                                                ? Optional.of(text.written())
-                                                : Optional.empty())),
+                new PlannedOutcome.Same(message.filter(m -> m.verbosity() == 0)
+                        .flatMap(m -> m.value() instanceof Value.Scalar text
+                                ? Optional.of(text.written())
+                                : Optional.empty())),
                 Optional.of(result),
                 Optional.of(learnedValues(module, state, ready)),
                 message.isPresent());
@@ -175,10 +156,9 @@ record PlannedCallResult(
 
     private static <A extends Record, S> PlannedCallResult acts(
             Module<A, S> module, S state, CallResolution.Ready<A, S> ready, Change.Some<S> some) {
-        Optional<String> cannotUndo =
-                module.undo(state, ready.call(), some) instanceof Undo.Impossible(String why)
-                        ? Optional.of(why)
-                        : Optional.empty();
+        Optional<String> cannotUndo = module.undo(state, ready.call(), some) instanceof Undo.Impossible(String why)
+                ? Optional.of(why)
+                : Optional.empty();
         TreeSet<String> unknown = new TreeSet<>(some.unknown());
         if (ready.changesAnything(some.acts())) {
             unknown.add(PlannedOutcome.SIDE_EFFECTS);
@@ -189,10 +169,8 @@ record PlannedCallResult(
         }
         return new PlannedCallResult(
                 outcome,
-                Optional.of(
-                        RegisteredResultBuilder.of(
-                                module.result(some.promised(), ready.call()),
-                                outcome.changes() || ready.changedEarlier())),
+                Optional.of(RegisteredResultBuilder.of(
+                        module.result(some.promised(), ready.call()), outcome.changes() || ready.changedEarlier())),
                 Optional.of(learnedValues(module, some.promised(), ready)),
                 false);
     }
@@ -206,10 +184,9 @@ record PlannedCallResult(
     }
 
     private static PlannedOutcome blocked(Failure failure) {
-        String why =
-                failure.evidence().isEmpty()
-                        ? failure.why()
-                        : failure.why() + "\n" + String.join("\n", failure.evidence());
+        String why = failure.evidence().isEmpty()
+                ? failure.why()
+                : failure.why() + "\n" + String.join("\n", failure.evidence());
         return new PlannedOutcome.Blocked(failure.what(), why, failure.help());
     }
 }

@@ -32,8 +32,7 @@ public sealed interface PlannedOutcome {
      * @param cannotUndo why they cannot be rolled back; empty if they can
      * @param unknown the parts of the result that are known only after the run
      */
-    record Acts(List<Act> acts, Optional<String> cannotUndo, SortedSet<String> unknown)
-            implements PlannedOutcome {
+    record Acts(List<Act> acts, Optional<String> cannotUndo, SortedSet<String> unknown) implements PlannedOutcome {
         public Acts {
             acts = List.copyOf(acts);
             unknown = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(unknown));

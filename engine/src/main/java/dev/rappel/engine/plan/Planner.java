@@ -46,8 +46,7 @@ public final class Planner {
     private final DisruptionPlanner disruptions;
 
     /** The calls of the current play that interrupt or start something, by host. */
-    private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls =
-            new ConcurrentHashMap<>();
+    private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls = new ConcurrentHashMap<>();
 
     private volatile boolean changes;
     private volatile boolean unpredictable;
@@ -103,35 +102,28 @@ public final class Planner {
         while (tasks.size() < play.tasks().size()) {
             int end = Math.min(tasks.size() + TaskPrefetch.TASKS, play.tasks().size());
             List<Task> next = play.tasks().subList(tasks.size(), end);
-            try (TaskPrefetch prefetch =
-                    new TaskPrefetch(hosts(order), play, next, calls, values, hosts, forks)) {
+            try (TaskPrefetch prefetch = new TaskPrefetch(hosts(order), play, next, calls, values, hosts, forks)) {
                 for (Task task : next) {
                     tasks.add(plan(play, task, tasks.size(), order, partitions, prefetch));
                 }
             }
         }
-        PlayPlan plan =
-                new PlayPlan(
-                        number,
-                        play.title(),
-                        StrategySummary.sentence(play),
-                        play.strategy().rolls(),
-                        order,
-                        tasks,
-                        play.allowOutage(),
-                        List.of());
+        PlayPlan plan = new PlayPlan(
+                number,
+                play.title(),
+                StrategySummary.sentence(play),
+                play.strategy().rolls(),
+                order,
+                tasks,
+                play.allowOutage(),
+                List.of());
         return disruptions.guard(
                 plan,
                 new MemberFinder(calls, play, values),
                 partitions,
                 disruptingCalls,
-                (host, rights) ->
-                        PrefetchedHost.empty(hosts(List.of(host)).getFirst())
-                                .wrap(
-                                        hosts.to(host, rights),
-                                        rights,
-                                        () -> together(host, rights, partitions),
-                                        unreachable),
+                (host, rights) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
+                        .wrap(hosts.to(host, rights), rights, () -> together(host, rights, partitions), unreachable),
                 partition -> tiers(play, partition));
     }
 
@@ -141,7 +133,9 @@ public final class Planner {
      */
     private List<List<String>> tiers(Play play, List<String> ordered) {
         try {
-            return new StrategyHostSorter(inventory).decide(play, ordered, values).tiers();
+            return new StrategyHostSorter(inventory)
+                    .decide(play, ordered, values)
+                    .tiers();
         } catch (Failure unknownYet) {
             return List.of(ordered);
         }
@@ -164,54 +158,36 @@ public final class Planner {
     }
 
     private TaskPlan plan(
-            Play play,
-            Task task,
-            int number,
-            List<String> hosts,
-            HostPartitions partitions,
-            TaskPrefetch prefetch)
+            Play play, Task task, int number, List<String> hosts, HostPartitions partitions, TaskPrefetch prefetch)
             throws Failure, InterruptedException {
         hosts(hosts).forEach(host -> IncludeConditionEvaluator.enter(play, number, host, values));
         List<List<String>> groups = groups(play, task, hosts, partitions);
-        List<String> executors =
-                groups.stream()
-                        .map(g ->
-                                IncludeConditionEvaluator.runOnceHost(play, task, hosts(g), values).name())
-                        .toList();
+        List<String> executors = groups.stream()
+                .map(g -> IncludeConditionEvaluator.runOnceHost(play, task, hosts(g), values)
+                        .name())
+                .toList();
         boolean afterChanges = changes;
         List<HostIterations> hostTurns =
-                parallel.map(
-                        executors,
-                        host ->
-                                turns(
-                                        play,
-                                        task,
-                                        number,
-                                        host,
-                                        partitions,
-                                        prefetch,
-                                        afterChanges));
+                parallel.map(executors, host -> turns(play, task, number, host, partitions, prefetch, afterChanges));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
-        hostTurns.forEach(host ->
-                host.acts()
-                        .forEach((on, acts) ->
-                                planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
-        List<List<PlannedCallResult>> turns = hostTurns.stream().map(HostIterations::turns).toList();
+        hostTurns.forEach(host -> host.acts()
+                .forEach((on, acts) ->
+                        planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
+        List<List<PlannedCallResult>> turns =
+                hostTurns.stream().map(HostIterations::turns).toList();
         List<TaskPlan.HostOutlook> outlooks = new ArrayList<>();
         for (int i = 0; i < executors.size(); i++) {
             List<PlannedCallResult> own = turns.get(i);
-            outlooks.add(
-                    new TaskPlan.HostOutlook(
-                            executors.get(i),
-                            own.stream().map(PlannedCallResult::outcome).toList()));
-            List<Value.MapValue> results = own.stream().flatMap(t -> t.result().stream()).toList();
+            outlooks.add(new TaskPlan.HostOutlook(
+                    executors.get(i),
+                    own.stream().map(PlannedCallResult::outcome).toList()));
+            List<Value.MapValue> results =
+                    own.stream().flatMap(t -> t.result().stream()).toList();
             Host executor = inventory.host(executors.get(i)).orElseThrow();
             boolean kept =
-                    IncludeConditionEvaluator.keepsRegistered(
-                            play, task, executor, values.bindings(executor.name()));
+                    IncludeConditionEvaluator.keepsRegistered(play, task, executor, values.bindings(executor.name()));
             for (Host host : hosts(groups.get(i))) {
-                if (!host.name()
-                        .equals(executor.name())) { // the executor was updated per iteration
+                if (!host.name().equals(executor.name())) { // the executor was updated per iteration
                     own.forEach(call -> learn(task, host.name(), call));
                 }
                 if (!kept) {
@@ -221,21 +197,17 @@ public final class Planner {
             }
         }
         printsMessages |= turns.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
-        changes |=
-                outlooks.stream()
-                        .flatMap(o -> o.turns().stream())
-                        .anyMatch(PlannedOutcome::changes);
-        unpredictable |=
-                outlooks.stream()
-                        .flatMap(o -> o.turns().stream())
-                        .anyMatch(PlannedOutcome::isUnpredictable);
+        changes |= outlooks.stream().flatMap(o -> o.turns().stream()).anyMatch(PlannedOutcome::changes);
+        unpredictable |= outlooks.stream().flatMap(o -> o.turns().stream()).anyMatch(PlannedOutcome::isUnpredictable);
         return new TaskPlan(
                 number,
                 title(play, task, executors),
                 task.module().name(),
                 task.span().at(),
                 follows(task, number),
-                executors.stream().filter(host -> calls.isChangedEarlier(task, host)).toList(),
+                executors.stream()
+                        .filter(host -> calls.isChangedEarlier(task, host))
+                        .toList(),
                 outlooks);
     }
 
@@ -267,21 +239,20 @@ public final class Planner {
     private static boolean testsChanged(Task task, String name) {
         return task.conditions().stream()
                 .anyMatch(condition ->
-                        condition.selects(name, "changed")
-                                || condition.selects(name, "results", "*", "changed"));
+                        condition.selects(name, "changed") || condition.selects(name, "results", "*", "changed"));
     }
 
     /**
      * Groups the hosts that share one execution of a task. A {@code run_once} task runs once per
      * partition and, in a rolling play, once per planned batch.
      */
-    private static List<List<String>> groups(
-            Play play, Task task, List<String> hosts, HostPartitions partitions) {
+    private static List<List<String>> groups(Play play, Task task, List<String> hosts, HostPartitions partitions) {
         if (!task.runOnce()) {
             return hosts.stream().map(List::of).toList();
         }
         return partitions.names().stream()
-                .map(part -> hosts.stream().filter(partitions.hosts(part)::contains).toList())
+                .map(part ->
+                        hosts.stream().filter(partitions.hosts(part)::contains).toList())
                 .flatMap(part -> play.strategy().batches(part).stream())
                 .toList();
     }
@@ -289,28 +260,21 @@ public final class Planner {
     /** Returns the hosts that will execute a task, as far as is known before the run. */
     static List<Host> executors(Play play, Task task, Inventory inventory) {
         LearnedValues nothing = new LearnedValues();
-        return groups(play, task, play.hosts(), HostPartitions.of(play, inventory, nothing))
-                .stream()
-                .map(group -> group.stream().flatMap(n -> inventory.host(n).stream()).toList())
+        return groups(play, task, play.hosts(), HostPartitions.of(play, inventory, nothing)).stream()
+                .map(group ->
+                        group.stream().flatMap(n -> inventory.host(n).stream()).toList())
                 .map(group -> IncludeConditionEvaluator.runOnceHost(play, task, group, nothing))
                 .toList();
     }
 
     private String title(Play play, Task task, List<String> hosts) {
-        List<String> titles =
-                hosts.stream()
-                        .flatMap(h -> inventory.host(h).stream())
-                        .map(h ->
-                                CallResolver.title(
-                                        task,
-                                        play.names()
-                                                .bindings(h, task.vars(), values.bindings(h.name()))))
-                        .distinct()
-                        .limit(2)
-                        .toList();
-        return titles.size() == 1
-                ? titles.getFirst()
-                : CallResolver.title(task, _ -> new NameBindings.Unknown());
+        List<String> titles = hosts.stream()
+                .flatMap(h -> inventory.host(h).stream())
+                .map(h -> CallResolver.title(task, play.names().bindings(h, task.vars(), values.bindings(h.name()))))
+                .distinct()
+                .limit(2)
+                .toList();
+        return titles.size() == 1 ? titles.getFirst() : CallResolver.title(task, _ -> new NameBindings.Unknown());
     }
 
     /**
@@ -329,47 +293,28 @@ public final class Planner {
             TaskPrefetch prefetch,
             boolean afterChanges)
             throws Failure, InterruptedException {
-        Host host =
-                inventory
-                        .host(name)
-                        .orElseThrow(() -> new IllegalStateException("no host " + name));
+        Host host = inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
         HostIterations all = new HostIterations(new ArrayList<>(), new HashMap<>());
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.turns(play, task, calls)) {
             CallResolution resolved = iteration.prepare(values.bindings(name));
-            PlannedCallResult call =
-                    switch (resolved) {
-                        case CallResolution.Ready<?, ?> ready ->
-                                ready(
-                                        ready,
-                                        play,
-                                        task,
-                                        host,
-                                        partitions,
-                                        prefetched,
-                                        afterChanges,
-                                        all.acts());
-                        case CallResolution.Skipped(String condition) ->
-                                PlannedCallResult.skipped(condition);
-                        case CallResolution.Later(var names) ->
-                                PlannedCallResult.later(String.join(", ", names));
-                        case CallResolution.Invalid(var diagnostic) ->
-                                // No change on a host can create a missing local file.
-                                afterChanges
-                                                && diagnostic.code()
-                                                        != ModuleUseErrorCode.LOCAL_FILE
-                                                && usesEarlier(play, task, host)
-                                        ? PlannedCallResult.later(diagnostic.title())
-                                        : PlannedCallResult.of(blocked(task, diagnostic));
-                    };
+            PlannedCallResult call = switch (resolved) {
+                case CallResolution.Ready<?, ?> ready ->
+                    ready(ready, play, task, host, partitions, prefetched, afterChanges, all.acts());
+                case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
+                case CallResolution.Later(var names) -> PlannedCallResult.later(String.join(", ", names));
+                case CallResolution.Invalid(var diagnostic) ->
+                    // No change on a host can create a missing local file.
+                    afterChanges && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE && usesEarlier(play, task, host)
+                            ? PlannedCallResult.later(diagnostic.title())
+                            : PlannedCallResult.of(blocked(task, diagnostic));
+            };
             if (resolved instanceof CallResolution.Ready<?, ?> ready
                     && call.outcome() instanceof PlannedOutcome.Acts outcome
                     && DisruptionPlanner.Call.isRelevant(outcome.acts())) {
                 disruptingCalls
                         .computeIfAbsent(name, _ -> new ArrayList<>())
-                        .add(
-                                new DisruptionPlanner.Call(
-                                        number, all.turns().size(), ready, outcome.acts()));
+                        .add(new DisruptionPlanner.Call(number, all.turns().size(), ready, outcome.acts()));
             }
             learn(task, name, call);
             all.turns().add(call);
@@ -389,9 +334,7 @@ public final class Planner {
     private static PlannedOutcome blocked(Task task, Diagnostic diagnostic) {
         String at = diagnostic.span().map(s -> " (" + s.at() + ")").orElse("");
         return new PlannedOutcome.Blocked(
-                task.module().name(),
-                diagnostic.title() + at,
-                String.join("; ", diagnostic.helps()));
+                task.module().name(), diagnostic.title() + at, String.join("; ", diagnostic.helps()));
     }
 
     private PlannedCallResult ready(
@@ -408,23 +351,19 @@ public final class Planner {
         List<Act> earlier = new ArrayList<>(planned.getOrDefault(ready.on(), List.of()));
         earlier.addAll(here);
         PlannedCallResult.Before before =
-                new PlannedCallResult.Before(
-                        earlier, afterChanges, unpredictable, () -> usesEarlier(play, task, host));
-        HostObserver.Host on =
-                () ->
-                        prefetched.wrap(
-                                hosts.to(ready.on(), ready.rights()),
-                                ready.rights(),
-                                () -> together(ready.on(), ready.rights(), partitions),
-                                unreachable);
-        PlannedCallResult call =
-                PlannedCallResult.plan(
-                        ready,
-                        task,
-                        on,
-                        before,
-                        task.runOnce() || !ready.on().equals(host.name()),
-                        play.names().bindings(host, task.vars(), values.bindings(host.name())));
+                new PlannedCallResult.Before(earlier, afterChanges, unpredictable, () -> usesEarlier(play, task, host));
+        HostObserver.Host on = () -> prefetched.wrap(
+                hosts.to(ready.on(), ready.rights()),
+                ready.rights(),
+                () -> together(ready.on(), ready.rights(), partitions),
+                unreachable);
+        PlannedCallResult call = PlannedCallResult.plan(
+                ready,
+                task,
+                on,
+                before,
+                task.runOnce() || !ready.on().equals(host.name()),
+                play.names().bindings(host, task.vars(), values.bindings(host.name())));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
             here.addAll(acts);
         }
@@ -440,9 +379,7 @@ public final class Planner {
         if (call.facts().isPresent()) {
             call.facts().get().forEach((name, value) -> values.put(host, name, value));
         } else {
-            task.module().facts().stream()
-                    .map(DeclaredOutput::name)
-                    .forEach(name -> values.markUnknown(host, name));
+            task.module().facts().stream().map(DeclaredOutput::name).forEach(name -> values.markUnknown(host, name));
             RegisteredResultBuilder.setBy(task).forEach(name -> values.markUnknown(host, name));
         }
     }

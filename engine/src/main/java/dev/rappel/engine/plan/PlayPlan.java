@@ -33,13 +33,7 @@ public record PlayPlan(
     }
 
     /** A play that interrupts no member of a cluster. */
-    public PlayPlan(
-            int number,
-            String title,
-            String policy,
-            boolean rolls,
-            List<String> hosts,
-            List<TaskPlan> tasks) {
+    public PlayPlan(int number, String title, String policy, boolean rolls, List<String> hosts, List<TaskPlan> tasks) {
         this(number, title, policy, rolls, hosts, tasks, false, List.of());
     }
 

@@ -60,8 +60,7 @@ final class PrefetchedHost {
     }
 
     /** Resolves the tasks as far as possible and runs their observation scripts on the host. */
-    void prefetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
-            throws InterruptedException {
+    void prefetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts) throws InterruptedException {
         try {
             fetch(play, tasks, calls, hosts);
         } finally {
@@ -69,8 +68,7 @@ final class PrefetchedHost {
         }
     }
 
-    private void fetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
-            throws InterruptedException {
+    private void fetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts) throws InterruptedException {
         long then = values.changes();
         Map<Task, List<ResolvedIteration>> turns = new HashMap<>();
         SequencedMap<ScriptKey, PendingResult> answers = new LinkedHashMap<>();
@@ -86,9 +84,11 @@ final class PrefetchedHost {
         workedOut.complete(new Prefetched(then, turns, answers));
         Map<RunAs, List<ScriptKey>> byUser = new LinkedHashMap<>();
         answers.sequencedKeySet()
-                .forEach(a -> byUser.computeIfAbsent(a.rights(), _ -> new ArrayList<>()).add(a));
+                .forEach(a -> byUser.computeIfAbsent(a.rights(), _ -> new ArrayList<>())
+                        .add(a));
         for (var same : byUser.entrySet()) {
-            Iterator<PendingResult> next = same.getValue().stream().map(answers::get).iterator();
+            Iterator<PendingResult> next =
+                    same.getValue().stream().map(answers::get).iterator();
             try {
                 hosts.to(host.name(), same.getKey())
                         .look(
@@ -122,19 +122,16 @@ final class PrefetchedHost {
      * Returns a task's iterations, reusing their prefetched resolutions unless a learned value has
      * changed since.
      */
-    List<CallResolver.Iteration> turns(Play play, Task task, CallResolver calls)
-            throws InterruptedException {
+    List<CallResolver.Iteration> turns(Play play, Task task, CallResolver calls) throws InterruptedException {
         Prefetched known = await(workedOut);
         List<ResolvedIteration> turns = known.turns().get(task);
         if (turns == null || known.version() != values.changes()) {
             return calls.iterations(play, task, host, values.bindings(host.name()));
         }
         return turns.stream()
-                .<CallResolver.Iteration>map(w ->
-                        seen ->
-                                known.version() == values.changes()
-                                        ? w.prepared()
-                                        : w.turn().prepare(seen))
+                .<CallResolver.Iteration>map(w -> seen -> known.version() == values.changes()
+                        ? w.prepared()
+                        : w.turn().prepare(seen))
                 .toList();
     }
 
@@ -142,11 +139,7 @@ final class PrefetchedHost {
      * Wraps host access for planning, so that prefetched scripts are answered without running
      * again.
      */
-    HostAccess wrap(
-            HostAccess access,
-            RunAs rights,
-            HostAccessWithPeers.Peers together,
-            List<String> unreachable) {
+    HostAccess wrap(HostAccess access, RunAs rights, HostAccessWithPeers.Peers together, List<String> unreachable) {
         return new HostAccessWithPeers(access, together) {
             @Override
             public List<String> unreachableHosts() {
@@ -162,16 +155,13 @@ final class PrefetchedHost {
             public ScriptResult run(Script script) throws Failure, InterruptedException {
                 PendingResult answer = await(workedOut).answers().get(new ScriptKey(rights, script));
                 Optional<ScriptResult> reply =
-                        answer == null || !name().equals(host.name())
-                                ? Optional.empty()
-                                : reply(answer);
+                        answer == null || !name().equals(host.name()) ? Optional.empty() : reply(answer);
                 return reply.isPresent() ? reply.get() : super.run(script);
             }
         };
     }
 
-    private static Optional<ScriptResult> reply(PendingResult answer)
-            throws Failure, InterruptedException {
+    private static Optional<ScriptResult> reply(PendingResult answer) throws Failure, InterruptedException {
         try {
             return answer.get();
         } catch (ExecutionException e) {
@@ -182,8 +172,7 @@ final class PrefetchedHost {
         }
     }
 
-    private static Prefetched await(CompletableFuture<Prefetched> workedOut)
-            throws InterruptedException {
+    private static Prefetched await(CompletableFuture<Prefetched> workedOut) throws InterruptedException {
         try {
             return workedOut.get();
         } catch (ExecutionException e) {

@@ -48,8 +48,7 @@ public final class ReconnectingHost implements HostAccess {
     }
 
     @Override
-    public ByteChannel connect(String address, int port, Duration deadline)
-            throws Failure, InterruptedException {
+    public ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException {
         return hosts.to(name, rights).connect(address, port, deadline);
     }
 

@@ -34,16 +34,14 @@ public final class RegisteredResultBuilder {
      */
     static Value.MapValue ofLoop(List<Value.MapValue> iterations, List<Value> items) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put(
-                "changed", new Value.Bool(iterations.stream().anyMatch(t -> isTrue(t, "changed"))));
+        fields.put("changed", new Value.Bool(iterations.stream().anyMatch(t -> isTrue(t, "changed"))));
         fields.put(
                 "skipped",
-                new Value.Bool(
-                        !iterations.isEmpty()
-                                && iterations.stream().allMatch(t -> isTrue(t, "skipped"))));
+                new Value.Bool(!iterations.isEmpty() && iterations.stream().allMatch(t -> isTrue(t, "skipped"))));
         List<Value> results = new ArrayList<>();
         for (int i = 0; i < iterations.size(); i++) {
-            SequencedMap<String, Value> result = new LinkedHashMap<>(iterations.get(i).fields());
+            SequencedMap<String, Value> result =
+                    new LinkedHashMap<>(iterations.get(i).fields());
             if (i < items.size()) {
                 result.put(TaskEvaluation.ITEM, items.get(i));
             }

@@ -18,12 +18,11 @@ final class ResumeStateJson {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         ArrayNode finished = node.putArray("finished");
         for (FinishedChange change : state.finished()) {
-            ObjectNode one =
-                    finished.addObject()
-                            .put("host", change.host())
-                            .put("play", change.play())
-                            .put("task", change.task())
-                            .put("turn", change.turn());
+            ObjectNode one = finished.addObject()
+                    .put("host", change.host())
+                    .put("play", change.play())
+                    .put("task", change.task())
+                    .put("turn", change.turn());
             one.set("title", values.text(change.title()));
             change.arguments().ifPresent(digest -> one.put("arguments", digest));
             ArrayNode list = one.putArray("acts");
@@ -48,27 +47,25 @@ final class ResumeStateJson {
         for (JsonNode one : node.path("finished")) {
             List<Act> acts = new ArrayList<>();
             one.path("acts").forEach(act -> acts.add(ActJson.act(act)));
-            finished.add(
-                    new FinishedChange(
-                            one.path("host").asText(),
-                            one.path("play").asInt(),
-                            one.path("task").asInt(),
-                            one.path("turn").asInt(),
-                            one.path("title").asText(),
-                            Optional.ofNullable(one.path("arguments").textValue()),
-                            acts,
-                            fields(one.path("done")),
-                            one.path("reversed").asBoolean()));
+            finished.add(new FinishedChange(
+                    one.path("host").asText(),
+                    one.path("play").asInt(),
+                    one.path("task").asInt(),
+                    one.path("turn").asInt(),
+                    one.path("title").asText(),
+                    Optional.ofNullable(one.path("arguments").textValue()),
+                    acts,
+                    fields(one.path("done")),
+                    one.path("reversed").asBoolean()));
         }
         List<ResumeState.TaskResult> results = new ArrayList<>();
         for (JsonNode one : node.path("results")) {
-            results.add(
-                    new ResumeState.TaskResult(
-                            one.path("host").asText(),
-                            one.path("play").asInt(),
-                            one.path("task").asInt(),
-                            one.path("module").asText(),
-                            fields(one.path("result"))));
+            results.add(new ResumeState.TaskResult(
+                    one.path("host").asText(),
+                    one.path("play").asInt(),
+                    one.path("task").asInt(),
+                    one.path("module").asText(),
+                    fields(one.path("result"))));
         }
         return new ResumeState(finished, results);
     }

@@ -26,22 +26,18 @@ final class ResumedTasks {
 
     ResumedTasks(List<Play> plays, ResumeState state) {
         this.state = state;
-        this.finishedByHost =
-                state.finished().stream().collect(Collectors.groupingBy(FinishedChange::host));
+        this.finishedByHost = state.finished().stream().collect(Collectors.groupingBy(FinishedChange::host));
         if (state.equals(ResumeState.NONE)) {
             return;
         }
         for (int play = 0; play < plays.size(); play++) {
             List<Task> tasks = plays.get(play).tasks();
-            List<String> names =
-                    tasks.stream()
-                            .map(task -> CallResolver.title(task, _ -> new NameBindings.Unknown()))
-                            .toList();
+            List<String> names = tasks.stream()
+                    .map(task -> CallResolver.title(task, _ -> new NameBindings.Unknown()))
+                    .toList();
             for (int task = 0; task < tasks.size(); task++) {
                 positions.put(
-                        tasks.get(task),
-                        new Position(
-                                play, task, Collections.frequency(names, names.get(task)) == 1));
+                        tasks.get(task), new Position(play, task, Collections.frequency(names, names.get(task)) == 1));
             }
         }
     }
@@ -54,21 +50,18 @@ final class ResumedTasks {
      * Returns the change that this iteration completed with the same arguments. A task that has
      * moved within its play is matched by name.
      */
-    Optional<FinishedChange> finished(
-            Task task, String host, int iteration, String title, Supplier<String> arguments) {
+    Optional<FinishedChange> finished(Task task, String host, int iteration, String title, Supplier<String> arguments) {
         Position position = positions.get(task);
         if (position == null) {
             return Optional.empty();
         }
         return finishedByHost.getOrDefault(host, List.of()).reversed().stream()
                 .filter(change -> change.play() == position.play() && change.turn() == iteration)
-                .filter(change ->
-                        change.task() == position.task()
-                                || (position.uniqueName() && change.title().equals(title)))
-                .filter(change ->
-                        change.arguments()
-                                .map(digest -> digest.equals(arguments.get()))
-                                .orElseGet(() -> change.title().equals(title)))
+                .filter(change -> change.task() == position.task()
+                        || (position.uniqueName() && change.title().equals(title)))
+                .filter(change -> change.arguments()
+                        .map(digest -> digest.equals(arguments.get()))
+                        .orElseGet(() -> change.title().equals(title)))
                 .findFirst();
     }
 
@@ -79,10 +72,9 @@ final class ResumedTasks {
             return Optional.empty();
         }
         return state.results().reversed().stream()
-                .filter(result ->
-                        result.host().equals(host)
-                                && result.play() == position.play()
-                                && result.module().equals(task.module().name()))
+                .filter(result -> result.host().equals(host)
+                        && result.play() == position.play()
+                        && result.module().equals(task.module().name()))
                 .min(Comparator.comparingInt(result -> Math.abs(result.task() - position.task())))
                 .map(ResumeState.TaskResult::result);
     }

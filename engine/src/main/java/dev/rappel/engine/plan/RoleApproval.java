@@ -16,9 +16,7 @@ public final class RoleApproval {
      */
     public static boolean covers(PlayPlan play, TaskPlan task, String host, Act act) {
         return act.followsRole()
-                && (play.tasks().stream()
-                                .flatMap(t -> t.turns(host).stream())
-                                .anyMatch(PlannedOutcome::mayChange)
+                && (play.tasks().stream().flatMap(t -> t.turns(host).stream()).anyMatch(PlannedOutcome::mayChange)
                         || task.outlooks().stream()
                                 .flatMap(outlook -> outlook.turns().stream())
                                 .flatMap(turn -> turn.changingActs().stream())
@@ -34,11 +32,10 @@ public final class RoleApproval {
             return List.of();
         }
         String last = play.hosts().getLast();
-        boolean othersSkipped =
-                task.outlooks().stream()
-                        .filter(outlook -> !outlook.host().equals(last))
-                        .flatMap(outlook -> outlook.turns().stream())
-                        .allMatch(PlannedOutcome.Skipped.class::isInstance);
+        boolean othersSkipped = task.outlooks().stream()
+                .filter(outlook -> !outlook.host().equals(last))
+                .flatMap(outlook -> outlook.turns().stream())
+                .allMatch(PlannedOutcome.Skipped.class::isInstance);
         return othersSkipped ? task.turns(last) : List.of();
     }
 }

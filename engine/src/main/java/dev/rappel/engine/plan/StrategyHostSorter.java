@@ -66,18 +66,18 @@ public final class StrategyHostSorter implements HostSorter {
             if (play.strategy().order().isPresent()) {
                 rank = Optional.of(value(play.strategy().order().get(), play, host, values));
             }
-            boolean last =
-                    play.strategy().last().isPresent()
-                            && value(play.strategy().last().get(), play, host, values)
-                                    instanceof Value.Bool(boolean truth, String _)
-                            && truth;
+            boolean last = play.strategy().last().isPresent()
+                    && value(play.strategy().last().get(), play, host, values)
+                            instanceof Value.Bool(boolean truth, String _)
+                    && truth;
             ranked.add(new Ranked(host, last, rank));
         }
         checkComparable(play, ranked);
         List<Ranked> sorted = new ArrayList<>(ranked);
         // The sort is stable, so ties keep the play's order.
         sorted.sort(Comparator.comparing(Ranked::last).thenComparing(StrategyHostSorter::compare));
-        List<String> last = sorted.stream().filter(Ranked::last).map(Ranked::host).toList();
+        List<String> last =
+                sorted.stream().filter(Ranked::last).map(Ranked::host).toList();
         List<String> order = new ArrayList<>(sorted.stream().map(Ranked::host).toList());
         // Keep skipped hosts away from the front, where they would use up the canary batch.
         order.addAll(order.size() - last.size(), skipped);
@@ -88,19 +88,13 @@ public final class StrategyHostSorter implements HostSorter {
         return inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
     }
 
-    private Value value(Expression expression, Play play, String name, LearnedValues values)
-            throws Failure {
-        return switch (expression.evaluate(
-                play.names().bindings(host(name), List.of(), values.bindings(name)))) {
+    private Value value(Expression expression, Play play, String name, LearnedValues values) throws Failure {
+        return switch (expression.evaluate(play.names().bindings(host(name), List.of(), values.bindings(name)))) {
             case EvaluationResult.Known(Value.Secret hidden) -> hidden.reveal();
             case EvaluationResult.Known(Value value) -> value;
             case EvaluationResult.Unknown(var names) ->
-                    throw orderFailure(
-                            expression,
-                            name,
-                            "undefined on this host: " + String.join(", ", names));
-            case EvaluationResult.Failed(var diagnostic) ->
-                    throw orderFailure(expression, name, diagnostic.title());
+                throw orderFailure(expression, name, "undefined on this host: " + String.join(", ", names));
+            case EvaluationResult.Failed(var diagnostic) -> throw orderFailure(expression, name, diagnostic.title());
         };
     }
 
@@ -109,9 +103,9 @@ public final class StrategyHostSorter implements HostSorter {
                         Failure.Kind.REFUSED,
                         host + ": cannot evaluate the order of hosts, `" + expression.text() + "`")
                 .why(why)
-                .help(
-                        "add an earlier task that reads the value on every host, such as a command with `read_only: true`: "
-                                + expression.span().at());
+                .help("add an earlier task that reads the value on every host, such as a command with `read_only:"
+                        + " true`: "
+                        + expression.span().at());
     }
 
     private static void checkComparable(Play play, List<Ranked> all) throws Failure {
@@ -125,7 +119,8 @@ public final class StrategyHostSorter implements HostSorter {
                 throw orderFailure(
                         play.strategy().order().orElseThrow(),
                         one.host(),
-                        "its value cannot be compared with that of " + all.getFirst().host());
+                        "its value cannot be compared with that of "
+                                + all.getFirst().host());
             }
         }
     }
@@ -158,19 +153,16 @@ public final class StrategyHostSorter implements HostSorter {
         }
         Value left = a.rank().get();
         Value right = b.rank().get();
-        if (left instanceof Value.Int(long x, String _)
-                && right instanceof Value.Int(long y, String _)) {
+        if (left instanceof Value.Int(long x, String _) && right instanceof Value.Int(long y, String _)) {
             return Long.compare(x, y);
         }
         if (left instanceof Value.Text(String x) && right instanceof Value.Text(String y)) {
             return x.compareTo(y);
         }
-        if (left instanceof Value.Bool(boolean x, String _)
-                && right instanceof Value.Bool(boolean y, String _)) {
+        if (left instanceof Value.Bool(boolean x, String _) && right instanceof Value.Bool(boolean y, String _)) {
             return Boolean.compare(x, y);
         }
-        if (left instanceof Value.Time(var x, String _)
-                && right instanceof Value.Time(var y, String _)) {
+        if (left instanceof Value.Time(var x, String _) && right instanceof Value.Time(var y, String _)) {
             return x.compareTo(y);
         }
         if (left instanceof VersionNumber x && right instanceof VersionNumber y) {

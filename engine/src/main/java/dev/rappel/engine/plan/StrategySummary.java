@@ -15,29 +15,24 @@ final class StrategySummary {
     static String sentence(Play play) {
         Strategy strategy = play.strategy();
         if (!strategy.rolls()) {
-            return "all hosts at once, task by task; stop at the first failure and roll that"
-                    + " host back";
+            return "all hosts at once, task by task; stop at the first failure and roll that" + " host back";
         }
         List<String> parts = new ArrayList<>();
         parts.add(size(strategy));
         strategy.order().ifPresent(o -> parts.add("ordered by " + o.text()));
         strategy.last().ifPresent(l -> parts.add("hosts with " + l.text() + " last"));
         strategy.partition()
-                .ifPresent(p ->
-                        parts.add(
-                                "each "
-                                        + p
-                                        + " separately, "
-                                        + (strategy.parallel() == 1
-                                                ? "one at a time"
-                                                : "up to " + strategy.parallel() + " at a time")));
+                .ifPresent(p -> parts.add("each "
+                        + p
+                        + " separately, "
+                        + (strategy.parallel() == 1
+                                ? "one at a time"
+                                : "up to " + strategy.parallel() + " at a time")));
         if (!strategy.soak().isZero()) {
             parts.add("wait " + DurationText.print(strategy.soak()) + " after each batch");
         }
         if (!strategy.guard().isEmpty()) {
-            parts.add(
-                    QuantityText.count(strategy.guard().size(), "check")
-                            + " right before each interruption");
+            parts.add(QuantityText.count(strategy.guard().size(), "check") + " right before each interruption");
         }
         if (strategy.confirm()) {
             parts.add("confirm each batch after the first");
@@ -52,11 +47,10 @@ final class StrategySummary {
         }
         return "batches of "
                 + serial.stream()
-                        .map(b ->
-                                switch (b) {
-                                    case Strategy.Batch.Count(int hosts) -> Integer.toString(hosts);
-                                    case Strategy.Batch.Percent(int percent) -> percent + " %";
-                                })
+                        .map(b -> switch (b) {
+                            case Strategy.Batch.Count(int hosts) -> Integer.toString(hosts);
+                            case Strategy.Batch.Percent(int percent) -> percent + " %";
+                        })
                         .collect(Collectors.joining(", then "));
     }
 }

@@ -39,7 +39,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         return switch (list) {
             case Value.ListValue(var items) -> items;
             case Value.Secret secret ->
-                    elements(secret.reveal()).stream().<Value>map(Value.Secret::new).toList();
+                elements(secret.reveal()).stream().<Value>map(Value.Secret::new).toList();
             default -> List.of(list);
         };
     }
@@ -57,9 +57,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         NameBindings names = names();
         return Stream.concat(
                         IncludeConditionEvaluator.firstUnmet(play, task, host, learned).stream(),
-                        task.when().stream()
-                                .flatMap(c ->
-                                        ConditionEvaluator.firstUnmet(List.of(c), names).stream()))
+                        task.when().stream().flatMap(c -> ConditionEvaluator.firstUnmet(List.of(c), names).stream()))
                 .filter(CallResolution.Skipped.class::isInstance)
                 .findFirst();
     }
@@ -70,8 +68,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
                 .orElseGet(() -> Stream.of(task.loop().isPresent() ? withUnknownItem() : this))
                 .filter(iteration -> iteration.skipped().isEmpty())
                 .flatMap(iteration ->
-                        task.delegateTo().stream()
-                                .map(to -> TemplatedValueEvaluator.evaluate(to, iteration.names())))
+                        task.delegateTo().stream().map(to -> TemplatedValueEvaluator.evaluate(to, iteration.names())))
                 .toList();
     }
 

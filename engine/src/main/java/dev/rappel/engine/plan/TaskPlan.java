@@ -33,8 +33,7 @@ public record TaskPlan(
     public record Followed(int play, int task) {}
 
     /** A task that does not depend on another task's changes. */
-    public TaskPlan(
-            int number, String title, String module, String where, List<HostOutlook> outlooks) {
+    public TaskPlan(int number, String title, String module, String where, List<HostOutlook> outlooks) {
         this(number, title, module, where, List.of(), List.of(), outlooks);
     }
 
@@ -56,9 +55,8 @@ public record TaskPlan(
     public boolean asks() {
         return outlooks.stream()
                 .flatMap(o -> o.turns().stream())
-                .anyMatch(turn ->
-                        turn instanceof PlannedOutcome.Acts(var acts, var _, var _)
-                                && acts.stream().anyMatch(a -> a.kind() == Act.Kind.ASK));
+                .anyMatch(turn -> turn instanceof PlannedOutcome.Acts(var acts, var _, var _)
+                        && acts.stream().anyMatch(a -> a.kind() == Act.Kind.ASK));
     }
 
     public Optional<HostOutlook> on(String host) {

@@ -44,10 +44,9 @@ final class TaskPrefetch implements AutoCloseable {
         if (perHost.size() > 1) {
             hosts.forEach(host -> this.hosts.put(host.name(), new PrefetchedHost(host, values)));
         }
-        fetcher =
-                Thread.ofVirtual()
-                        .name("ahead")
-                        .start(() -> look(forks, one -> one.prefetch(play, perHost, calls, access)));
+        fetcher = Thread.ofVirtual()
+                .name("ahead")
+                .start(() -> look(forks, one -> one.prefetch(play, perHost, calls, access)));
     }
 
     private interface HostAction {
@@ -57,14 +56,10 @@ final class TaskPrefetch implements AutoCloseable {
     private void look(int forks, HostAction action) {
         try {
             List<PrefetchedHost> all = List.copyOf(hosts.values());
-            var _ =
-                    new Parallel(forks)
-                            .each(
-                                    all,
-                                    host -> {
-                                        action.at(host);
-                                        return true;
-                                    });
+            var _ = new Parallel(forks).each(all, host -> {
+                action.at(host);
+                return true;
+            });
         } catch (InterruptedException | RuntimeException e) {
             // Either planning has finished, or the affected task will hit the same error itself.
         }

@@ -42,13 +42,13 @@ public final class ValueJson {
         return switch (value) {
             case Value.Text(String text) -> text(text);
             case Value.Int(long number, String written) ->
-                    Long.toString(number).equals(written)
-                            ? LongNode.valueOf(number)
-                            : tagged("$whole", written).put("number", number);
+                Long.toString(number).equals(written)
+                        ? LongNode.valueOf(number)
+                        : tagged("$whole", written).put("number", number);
             case Value.Bool(boolean truth, String written) ->
-                    Boolean.toString(truth).equals(written)
-                            ? BooleanNode.valueOf(truth)
-                            : tagged("$bool", written).put("truth", truth);
+                Boolean.toString(truth).equals(written)
+                        ? BooleanNode.valueOf(truth)
+                        : tagged("$bool", written).put("truth", truth);
             case Value.Decimal(double _, String written) -> tagged("$decimal", written);
             case Value.Time(var _, String written) -> tagged("$time", written);
             case VersionNumber version -> tagged("$version", version.written());
@@ -97,8 +97,9 @@ public final class ValueJson {
             return new Value.Nothing();
         }
         if (node.isArray()) {
-            return new Value.ListValue(
-                    StreamSupport.stream(node.spliterator(), false).map(ValueJson::read).toList());
+            return new Value.ListValue(StreamSupport.stream(node.spliterator(), false)
+                    .map(ValueJson::read)
+                    .toList());
         }
         if (!node.isObject()) {
             throw new IllegalArgumentException("not a value: " + node.getNodeType());
@@ -115,9 +116,7 @@ public final class ValueJson {
             case "$whole" -> new Value.Int(node.path("number").longValue(), written);
             case "$bool" -> new Value.Bool(node.path("truth").booleanValue(), written);
             case "$decimal" -> new Value.Decimal(Double.parseDouble(written), written);
-            case "$time" ->
-                    new Value.Time(
-                            DurationText.parse(written).orElseThrow(() -> bad(node)), written);
+            case "$time" -> new Value.Time(DurationText.parse(written).orElseThrow(() -> bad(node)), written);
             case "$version" -> VersionNumber.parse(written).orElseThrow(() -> bad(node));
             case "$size" -> DataSize.parse(written).orElseThrow(() -> bad(node));
             case "$mode" -> FileMode.parse(written).orElseThrow(() -> bad(node));

@@ -42,25 +42,18 @@ final class BatchOrderedLines {
                 batch.hosts().forEach(h -> byHost.put(h, held));
                 yield newLines;
             }
-            case Event.TaskStarted(var _, Event.TaskPlace place) ->
-                    concat(onTaskStarted(place), newLines);
-            case Event.TaskEnded(var _, Event.TaskPlace place, var _, var _, var _) ->
-                    buffer(place.host(), newLines);
-            case Event.Message(var _, Event.TaskPlace place, var _, var _) ->
-                    buffer(place.host(), newLines);
-            case Event.GuardAsked(var _, Event.TaskPlace place, var _, var _) ->
-                    buffer(place.host(), newLines);
+            case Event.TaskStarted(var _, Event.TaskPlace place) -> concat(onTaskStarted(place), newLines);
+            case Event.TaskEnded(var _, Event.TaskPlace place, var _, var _, var _) -> buffer(place.host(), newLines);
+            case Event.Message(var _, Event.TaskPlace place, var _, var _) -> buffer(place.host(), newLines);
+            case Event.GuardAsked(var _, Event.TaskPlace place, var _, var _) -> buffer(place.host(), newLines);
             case Event.BatchEnded batch -> {
                 List<String> before = release(batch.hosts());
                 batch.hosts().forEach(byHost::remove);
                 yield concat(before, newLines);
             }
-            case Event.UndoStarted(var _, String host, int _) ->
-                    concat(release(List.of(host)), newLines);
-            case Event.HostLost(var _, String host, var _) ->
-                    concat(release(List.of(host)), newLines);
-            case Event.BackgroundEnded _, Event.RunEnded _ ->
-                    concat(release(List.copyOf(byHost.keySet())), newLines);
+            case Event.UndoStarted(var _, String host, int _) -> concat(release(List.of(host)), newLines);
+            case Event.HostLost(var _, String host, var _) -> concat(release(List.of(host)), newLines);
+            case Event.BackgroundEnded _, Event.RunEnded _ -> concat(release(List.copyOf(byHost.keySet())), newLines);
             default -> newLines;
         };
     }

@@ -32,12 +32,7 @@ final class ChangesTable {
      *
      * @param rolledBack the hosts on which they were rolled back
      */
-    record Row(
-            String task,
-            String hosts,
-            String time,
-            List<Change> changes,
-            List<String> rolledBack) {}
+    record Row(String task, String hosts, String time, List<Change> changes, List<String> rolledBack) {}
 
     private final SequencedMap<Change, List<Event.ActEnded>> changes = new LinkedHashMap<>();
     private final Map<TaskPlace, List<Act>> planned = new HashMap<>();
@@ -55,23 +50,22 @@ final class ChangesTable {
 
     List<Row> rows(TimeAxis timeline) {
         SequencedMap<List<String>, List<Change>> together = new LinkedHashMap<>();
-        changes.forEach((change, ended) ->
-                together.computeIfAbsent(
-                                List.of(change.task(), names(ended)), _ -> new ArrayList<>())
-                        .add(change));
+        changes.forEach((change, ended) -> together.computeIfAbsent(
+                        List.of(change.task(), names(ended)), _ -> new ArrayList<>())
+                .add(change));
         return together.values().stream().map(same -> row(same, timeline)).toList();
     }
 
     private void apply(Event event) {
         switch (event) {
             case Event.ChangeStarted e -> planned.put(e.place(), e.acts());
-            case Event.ActEnded e when e.act().kind().changes() ->
-                    changes.computeIfAbsent(change(e), _ -> new ArrayList<>()).add(e);
+            case Event.ActEnded e
+            when e.act().kind().changes() ->
+                changes.computeIfAbsent(change(e), _ -> new ArrayList<>()).add(e);
             case Event.UndoStepStarted e -> undoing.add(e.place());
-            case Event.UndoEnded e when e.stuck().isEmpty() ->
-                    undoing.stream()
-                            .filter(place -> place.host().equals(e.host()))
-                            .forEach(undone::add);
+            case Event.UndoEnded e
+            when e.stuck().isEmpty() ->
+                undoing.stream().filter(place -> place.host().equals(e.host())).forEach(undone::add);
             default -> {}
         }
     }
@@ -88,14 +82,10 @@ final class ChangesTable {
         return act
                 .difference()
                 .filter(d -> d.before() instanceof Value.Text && d.after() instanceof Value.Text)
-                .map(d ->
-                        UnifiedDiff.of(
-                                ((Value.Text) d.before()).written(),
-                                ((Value.Text) d.after()).written()))
+                .map(d -> UnifiedDiff.of(((Value.Text) d.before()).written(), ((Value.Text) d.after()).written()))
                 .filter(lines -> !lines.isEmpty())
-                .map(lines ->
-                        new Difference(
-                                lines.stream().map(line -> new Line(tone(line), line)).toList()))
+                .map(lines -> new Difference(
+                        lines.stream().map(line -> new Line(tone(line), line)).toList()))
                 .stream()
                 .toList();
     }
@@ -105,14 +95,14 @@ final class ChangesTable {
     }
 
     private Row row(List<Change> same, TimeAxis timeline) {
-        List<Event.ActEnded> ended =
-                same.stream()
-                        .flatMap(change -> changes.getOrDefault(change, List.of()).stream())
-                        .sorted(Comparator.comparing(Event.ActEnded::at))
-                        .toList();
+        List<Event.ActEnded> ended = same.stream()
+                .flatMap(change -> changes.getOrDefault(change, List.of()).stream())
+                .sorted(Comparator.comparing(Event.ActEnded::at))
+                .toList();
         String first = timeline.clock(ended.getFirst().at());
         String last = timeline.clock(ended.getLast().at());
-        String back = names(ended.stream().filter(e -> undone.contains(e.place())).toList());
+        String back =
+                names(ended.stream().filter(e -> undone.contains(e.place())).toList());
         return new Row(
                 same.getFirst().task(),
                 names(ended),

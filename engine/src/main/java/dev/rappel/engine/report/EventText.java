@@ -66,43 +66,30 @@ public final class EventText {
             }
             case Event.OrderDecided order -> order(order);
             case Event.BatchStarted batch ->
-                    verbose
-                            ? List.of(part(batch.part()) + "next: " + names(batch.hosts()))
-                            : List.of();
+                verbose ? List.of(part(batch.part()) + "next: " + names(batch.hosts())) : List.of();
             case Event.BatchEnded batch ->
-                    verbose && batch.well()
-                            ? List.of(
-                                    "done: "
-                                            + names(batch.hosts())
-                                            + "  "
-                                            + OutputSanitizer.time(batch.took()))
-                            : List.of();
+                verbose && batch.well()
+                        ? List.of("done: " + names(batch.hosts()) + "  " + OutputSanitizer.time(batch.took()))
+                        : List.of();
             case Event.Message(var _, TaskPlace place, String text, int verbosity) ->
-                    verbosity <= (verbose ? 1 : 0) ? message(place, text) : List.of();
+                verbosity <= (verbose ? 1 : 0) ? message(place, text) : List.of();
             case Event.GuardAsked guarded -> guarded(guarded);
             case Event.ActEnded ended -> remember(ended);
             case Event.TaskEnded ended -> ended(ended);
-            case Event.TaskFailed(var _, TaskPlace place, Failure failure) ->
-                    failed(place, failure);
+            case Event.TaskFailed(var _, TaskPlace place, Failure failure) -> failed(place, failure);
             case Event.UndoStarted(var _, String host, int acts) ->
-                    List.of(
-                            mark(Ink.WARNING, "▸")
-                                    + host(host)
-                                    + "  rolling back "
-                                    + QuantityText.count(acts, "change"));
+                List.of(mark(Ink.WARNING, "▸") + host(host) + "  rolling back " + QuantityText.count(acts, "change"));
             case Event.UndoEnded ended -> undone(ended);
             case Event.SoakStarted(var _, int _, var time) ->
-                    List.of(mark(Ink.FAINT, "▸") + "watching for " + DurationText.print(time));
+                List.of(mark(Ink.FAINT, "▸") + "watching for " + DurationText.print(time));
             case Event.LeftoversStopped(var _, String host, List<String> ended) ->
-                    List.of(
-                            mark(Ink.WARNING, "▸")
-                                    + host(host)
-                                    + "  stopped processes left behind by an earlier run: "
-                                    + plain(String.join("; ", ended)));
+                List.of(mark(Ink.WARNING, "▸")
+                        + host(host)
+                        + "  stopped processes left behind by an earlier run: "
+                        + plain(String.join("; ", ended)));
             case Event.StopRequested _ ->
-                    List.of(
-                            mark(Ink.WARNING, "▸")
-                                    + "stopping: finishing the current step (press Ctrl-C again to stop immediately)");
+                List.of(mark(Ink.WARNING, "▸")
+                        + "stopping: finishing the current step (press Ctrl-C again to stop immediately)");
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
             case Event.RunEnded ended -> new RunSummaryText(style, reported).lines(ended);
@@ -117,8 +104,7 @@ public final class EventText {
                     Event.BatchConfirmed _,
                     Event.Sampled _,
                     Event.RollbackChanged _,
-                    Event.JournalBroken _ ->
-                    List.of();
+                    Event.JournalBroken _ -> List.of();
         };
     }
 
@@ -126,23 +112,17 @@ public final class EventText {
         for (PlayPlan planned : started.plan().plays()) {
             planned.tasks().stream()
                     .filter(task -> task.title().equals(task.module()))
-                    .forEach(task ->
-                            unnamed.put(List.of(planned.number(), task.number()), task.where()));
+                    .forEach(task -> unnamed.put(List.of(planned.number(), task.number()), task.where()));
         }
-        hostWidth =
-                Math.min(
-                        MAX_HOST_WIDTH,
-                        started.plan().plays().stream()
-                                .flatMap(p -> p.hosts().stream())
-                                .mapToInt(h -> OutputSanitizer.width(plain(h)))
-                                .max()
-                                .orElse(0));
+        hostWidth = Math.min(
+                MAX_HOST_WIDTH,
+                started.plan().plays().stream()
+                        .flatMap(p -> p.hosts().stream())
+                        .mapToInt(h -> OutputSanitizer.width(plain(h)))
+                        .max()
+                        .orElse(0));
         return List.of(
-                style.paint(Ink.BOLD, "run")
-                        + "  "
-                        + plain(started.run())
-                        + "   journal "
-                        + plain(started.journal()));
+                style.paint(Ink.BOLD, "run") + "  " + plain(started.run()) + "   journal " + plain(started.journal()));
     }
 
     private List<String> order(Event.OrderDecided order) {
@@ -153,9 +133,7 @@ public final class EventText {
                 order.last().isEmpty() || order.last().size() == order.hosts().size()
                         ? ""
                         : "   last: " + names(order.last());
-        return List.of(
-                style.paint(
-                        Ink.FAINT, part(order.part()) + "order: " + names(order.hosts()) + last));
+        return List.of(style.paint(Ink.FAINT, part(order.part()) + "order: " + names(order.hosts()) + last));
     }
 
     private String part(Optional<String> part) {
@@ -177,11 +155,8 @@ public final class EventText {
         String about = plain(guarded.act().subject());
         return switch (guarded.verdict()) {
             case GuardVerdict.Allowed allowed ->
-                    verbose
-                            ? List.of(mark(Ink.FAINT, "=") + head + about + " may be interrupted")
-                            : List.of();
-            case GuardVerdict.Denied denied ->
-                    List.of(mark(Ink.ERROR, "x") + head + plain(denied.why()));
+                verbose ? List.of(mark(Ink.FAINT, "=") + head + about + " may be interrupted") : List.of();
+            case GuardVerdict.Denied denied -> List.of(mark(Ink.ERROR, "x") + head + plain(denied.why()));
         };
     }
 
@@ -207,25 +182,16 @@ public final class EventText {
         }
         return switch (ended.end()) {
             case CHANGED ->
-                    List.of(
-                            mark(Ink.CHANGED, "✓")
-                                    + place(place)
-                                    + tail(
-                                            note.isEmpty()
-                                                    ? done(place, String.join("; ", done))
-                                                    : note)
-                                    + took);
+                List.of(mark(Ink.CHANGED, "✓")
+                        + place(place)
+                        + tail(note.isEmpty() ? done(place, String.join("; ", done)) : note)
+                        + took);
             case SAME ->
-                    verbose || !note.isEmpty()
-                            ? List.of(mark(Ink.ADDED, "=") + place(place) + tail(note) + took)
-                            : List.of();
+                verbose || !note.isEmpty()
+                        ? List.of(mark(Ink.ADDED, "=") + place(place) + tail(note) + took)
+                        : List.of();
             case SKIPPED ->
-                    verbose
-                            ? List.of(
-                                    style.paint(
-                                            Ink.FAINT,
-                                            mark(Ink.FAINT, "-") + place(place) + tail(note)))
-                            : List.of();
+                verbose ? List.of(style.paint(Ink.FAINT, mark(Ink.FAINT, "-") + place(place) + tail(note))) : List.of();
             // Already printed for TaskFailed.
             case FAILED -> List.of();
         };
@@ -243,12 +209,10 @@ public final class EventText {
         acts.remove(place);
         reported.add(failure.what());
         List<String> lines = new ArrayList<>();
-        Optional<String> where =
-                Optional.ofNullable(unnamed.get(List.of(place.play(), place.task())));
-        lines.add(
-                mark(Ink.ERROR, "✗")
-                        + place(place)
-                        + where.map(w -> "  (" + plain(w) + ")").orElse(""));
+        Optional<String> where = Optional.ofNullable(unnamed.get(List.of(place.play(), place.task())));
+        lines.add(mark(Ink.ERROR, "✗")
+                + place(place)
+                + where.map(w -> "  (" + plain(w) + ")").orElse(""));
         failures.lines("", failure).forEach(l -> lines.add("     " + l));
         return lines;
     }
@@ -266,19 +230,16 @@ public final class EventText {
         String took = "  " + OutputSanitizer.time(ended.took());
         if (ended.stuck().isEmpty()) {
             boolean earlier = changed.getOrDefault(ended.host(), play) < play;
-            return List.of(
-                    mark(Ink.ADDED, "✓")
-                            + host(ended.host())
-                            + "  rolled back"
-                            + (earlier ? " to its state before this play" : "")
-                            + ended.left().stream()
-                                    .map(title -> "\"" + plain(title) + "\"")
-                                    .reduce((a, b) -> a + " and " + b)
-                                    .map(t ->
-                                            ", except for the partial changes of the failed task "
-                                                    + t)
-                                    .orElse("")
-                            + took);
+            return List.of(mark(Ink.ADDED, "✓")
+                    + host(ended.host())
+                    + "  rolled back"
+                    + (earlier ? " to its state before this play" : "")
+                    + ended.left().stream()
+                            .map(title -> "\"" + plain(title) + "\"")
+                            .reduce((a, b) -> a + " and " + b)
+                            .map(t -> ", except for the partial changes of the failed task " + t)
+                            .orElse("")
+                    + took);
         }
         List<String> lines = new ArrayList<>();
         lines.add(mark(Ink.ERROR, "✗") + host(ended.host()) + "  could not be rolled back" + took);

@@ -40,43 +40,32 @@ public final class FailureText {
             return lines("", byHost.firstEntry().getValue());
         }
         SequencedMap<List<String>, SequencedMap<String, Failure>> groups = new LinkedHashMap<>();
-        byHost.forEach((host, failure) ->
-                groups.computeIfAbsent(groupKey(host, failure), _ -> new LinkedHashMap<>())
-                        .put(host, failure));
+        byHost.forEach((host, failure) -> groups.computeIfAbsent(groupKey(host, failure), _ -> new LinkedHashMap<>())
+                .put(host, failure));
         List<String> lines = new ArrayList<>();
         groups.values()
-                .forEach(group ->
-                        lines.addAll(
-                                group.size() == 1
-                                        ? lines("", group.firstEntry().getValue())
-                                        : groupLines(group)));
+                .forEach(group -> lines.addAll(
+                        group.size() == 1 ? lines("", group.firstEntry().getValue()) : groupLines(group)));
         return lines;
     }
 
     /** Prints one line per host, followed once by the parts that they share. */
     private List<String> groupLines(SequencedMap<String, Failure> group) {
         List<String> lines = new ArrayList<>();
-        lines.add(
-                style.text(
-                        group.size()
-                                + " hosts: "
-                                + HostNameRanges.brief(List.copyOf(group.sequencedKeySet()))));
+        lines.add(style.text(group.size() + " hosts: " + HostNameRanges.brief(List.copyOf(group.sequencedKeySet()))));
         List<Failure> failures = List.copyOf(group.values());
         if (failures.stream().map(Failure::why).distinct().count() > 1) {
             failures.forEach(f -> lines.addAll(lines("- ", f)));
             return lines;
         }
-        failures.forEach(
-                f -> lines.add(style.paint(TerminalCapabilities.Ink.BOLD, "- " + f.what())));
+        failures.forEach(f -> lines.add(style.paint(TerminalCapabilities.Ink.BOLD, "- " + f.what())));
         Failure first = failures.getFirst();
         addIndented("  why:  ", first.why(), lines);
         first.evidence().forEach(line -> lines.add("        | " + style.text(line)));
         boolean sameHelp = failures.stream().map(Failure::help).distinct().count() == 1;
         addIndented(
                 "  help: ",
-                sameHelp || first.help().isEmpty()
-                        ? first.help()
-                        : first.help() + "; likewise for the other hosts",
+                sameHelp || first.help().isEmpty() ? first.help() : first.help() + "; likewise for the other hosts",
                 lines);
         return lines;
     }

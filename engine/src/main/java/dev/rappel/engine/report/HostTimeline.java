@@ -73,14 +73,11 @@ final class HostTimeline {
 
     /** Returns the host's row, closing any ongoing interruption at the end of the axis. */
     TimeAxis.Row row() {
-        String note =
-                down.map(d -> "interrupted since " + axis.clock(d.since()))
-                        .orElse(
-                                interrupted.isZero()
-                                        ? ""
-                                        : "interrupted for " + OutputSanitizer.time(interrupted));
+        String note = down.map(d -> "interrupted since " + axis.clock(d.since()))
+                .orElse(interrupted.isZero() ? "" : "interrupted for " + OutputSanitizer.time(interrupted));
         back(axis.end());
         // Later bars are drawn on top.
-        return new TimeAxis.Row(note, Stream.concat(tasks.stream(), overlays.stream()).toList());
+        return new TimeAxis.Row(
+                note, Stream.concat(tasks.stream(), overlays.stream()).toList());
     }
 }

@@ -68,27 +68,22 @@ public final class HtmlReport {
             List<Decisions> guarded,
             List<LogLine> log) {}
 
-    private record FailurePanel(
-            String what, List<String> why, List<String> help, List<String> evidence) {}
+    private record FailurePanel(String what, List<String> why, List<String> help, List<String> evidence) {}
 
     /**
      * @param timeline empty if no task ran on the host
      */
-    private record HostRow(
-            String name, String status, String tone, String tasks, List<TimeAxis.Row> timeline) {}
+    private record HostRow(String name, String status, String tone, String tasks, List<TimeAxis.Row> timeline) {}
 
     private record Decisions(List<Decision> decisions) {}
 
-    private record Decision(
-            String at, String host, String act, String decision, String tone, String seen) {}
+    private record Decision(String at, String host, String act, String decision, String tone, String seen) {}
 
     private record LogLine(String at, String text) {}
 
     private String html() {
-        try (Reader template =
-                new InputStreamReader(
-                        Objects.requireNonNull(HtmlReport.class.getResourceAsStream(TEMPLATE)),
-                        StandardCharsets.UTF_8)) {
+        try (Reader template = new InputStreamReader(
+                Objects.requireNonNull(HtmlReport.class.getResourceAsStream(TEMPLATE)), StandardCharsets.UTF_8)) {
             Mustache page = new DefaultMustacheFactory().compile(template, TEMPLATE);
             StringWriter out = new StringWriter();
             page.execute(out, page()).flush();
@@ -99,8 +94,7 @@ public final class HtmlReport {
     }
 
     private Page page() {
-        Optional<Failure> failure =
-                run.failure(zone).map(f -> NextCommandText.appendTo(f, run.next()));
+        Optional<Failure> failure = run.failure(zone).map(f -> NextCommandText.appendTo(f, run.next()));
         Map<String, TimeAxis.Row> rows = timeline.rows(run.events());
         return new Page(
                 title(),
@@ -122,8 +116,7 @@ public final class HtmlReport {
                         .filter(bar -> bar.kind().equals("stop"))
                         .toList(),
                 new SeriesChart(timeline).of(run.events()),
-                new ChangesTable(run.hosts().stream().map(HostSummary::host).toList(), run.events())
-                        .rows(timeline),
+                new ChangesTable(run.hosts().stream().map(HostSummary::host).toList(), run.events()).rows(timeline),
                 nonEmpty(decisions()).map(Decisions::new).stream().toList(),
                 log());
     }
@@ -133,8 +126,7 @@ public final class HtmlReport {
      */
     private String title() {
         return run.plan().asked().playbooks().stream()
-                .map(file ->
-                        file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", ""))
+                .map(file -> file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", ""))
                 .collect(Collectors.joining(", "));
     }
 
@@ -144,10 +136,7 @@ public final class HtmlReport {
 
     private static FailurePanel panel(Failure failure) {
         return new FailurePanel(
-                failure.what(),
-                text(failure.why()),
-                text(failure.help()),
-                text(String.join("\n", failure.evidence())));
+                failure.what(), text(failure.why()), text(failure.help()), text(String.join("\n", failure.evidence())));
     }
 
     private static List<String> text(String text) {
@@ -173,16 +162,13 @@ public final class HtmlReport {
         for (Event event : run.events()) {
             if (event instanceof Event.GuardAsked asked) {
                 boolean allowed = asked.verdict() instanceof GuardVerdict.Allowed;
-                decisions.add(
-                        new Decision(
-                                clock(asked.at()),
-                                asked.place().host(),
-                                asked.act().line(),
-                                asked.verdict() instanceof GuardVerdict.Denied denied
-                                        ? "refused: " + denied.why()
-                                        : "allowed",
-                                allowed ? "good" : "bad",
-                                ValueText.line(asked.verdict().seen())));
+                decisions.add(new Decision(
+                        clock(asked.at()),
+                        asked.place().host(),
+                        asked.act().line(),
+                        asked.verdict() instanceof GuardVerdict.Denied denied ? "refused: " + denied.why() : "allowed",
+                        allowed ? "good" : "bad",
+                        ValueText.line(asked.verdict().seen())));
             }
         }
         return decisions;
@@ -190,18 +176,14 @@ public final class HtmlReport {
 
     /** Returns the terminal log, without the lines that appear elsewhere on the page. */
     private List<LogLine> log() {
-        EventText text =
-                new EventText(
-                        new OutputSanitizer(TerminalCapabilities.PLAIN, new KnownSecrets()), false);
+        EventText text = new EventText(new OutputSanitizer(TerminalCapabilities.PLAIN, new KnownSecrets()), false);
         List<LogLine> log = new ArrayList<>();
         for (Event event : run.events()) {
             // Reduce the deep indentation meant for wide terminals.
-            String lines =
-                    String.join("\n", text.lines(event)).strip().replaceAll("(?m)^ {3,}", "  ");
-            boolean elsewhere =
-                    event instanceof Event.RunStarted
-                            || event instanceof Event.BackgroundEnded
-                            || event instanceof Event.RunEnded;
+            String lines = String.join("\n", text.lines(event)).strip().replaceAll("(?m)^ {3,}", "  ");
+            boolean elsewhere = event instanceof Event.RunStarted
+                    || event instanceof Event.BackgroundEnded
+                    || event instanceof Event.RunEnded;
             if (!lines.isEmpty() && !elsewhere) {
                 log.add(new LogLine(clock(event.at()), lines));
             }

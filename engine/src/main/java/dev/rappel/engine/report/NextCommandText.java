@@ -20,12 +20,7 @@ public final class NextCommandText {
         for (NextCommand command : commands) {
             lines.add(OutputSanitizer.pad(label(command.purpose()), LABEL_WIDTH) + command.line());
             for (RollbackRecipe.Input input : command.inputs()) {
-                lines.add(
-                        " ".repeat(LABEL_WIDTH)
-                                + "where "
-                                + input.placeholder()
-                                + " is "
-                                + input.description());
+                lines.add(" ".repeat(LABEL_WIDTH) + "where " + input.placeholder() + " is " + input.description());
             }
         }
         return lines;
@@ -34,8 +29,7 @@ public final class NextCommandText {
     /** Returns the failure with the commands at the end of its help. */
     public static Failure appendTo(Failure failure, List<NextCommand> commands) {
         return failure.help(
-                Stream.concat(failure.help().lines(), lines(commands).stream())
-                        .collect(Collectors.joining("\n")));
+                Stream.concat(failure.help().lines(), lines(commands).stream()).collect(Collectors.joining("\n")));
     }
 
     private static String label(NextCommand.Purpose purpose) {

@@ -26,8 +26,7 @@ public final class PlainRunView implements EventListener {
     @Override
     public void on(Event event) {
         switch (event) {
-            case Event.Progress(var _, Event.TaskPlace place, String what) ->
-                    printProgress(place, what);
+            case Event.Progress(var _, Event.TaskPlace place, String what) -> printProgress(place, what);
             case Event.TaskEnded ended -> lastProgress.remove(ended.place());
             case Event.TaskFailed failed -> lastProgress.remove(failed.place());
             default -> {}
@@ -40,10 +39,9 @@ public final class PlainRunView implements EventListener {
     private void printProgress(Event.TaskPlace place, String what) {
         String withoutNumbers = what.replaceAll("[0-9]+", "");
         if (!withoutNumbers.equals(lastProgress.put(place, withoutNumbers))) {
-            out.println(
-                    style.line("   ▸ " + place.host() + "  " + place.title() + ": " + what)
-                            .indent(3)
-                            .stripTrailing());
+            out.println(style.line("   ▸ " + place.host() + "  " + place.title() + ": " + what)
+                    .indent(3)
+                    .stripTrailing());
         }
     }
 }

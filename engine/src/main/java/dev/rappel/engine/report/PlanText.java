@@ -22,8 +22,7 @@ import java.util.SequencedSet;
 
 /** Renders a plan as human-readable text. */
 public final class PlanText {
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final int MAX_HOSTS_WIDTH = 24;
     private static final int MAX_TITLE_WIDTH = 40;
 
@@ -56,16 +55,15 @@ public final class PlanText {
      * @param saved the plan file; empty if the plan was not saved
      */
     public String end(Plan plan, Optional<String> saved) {
-        long blocked = plan.outlooks().filter(PlannedOutcome.Blocked.class::isInstance).count();
+        long blocked =
+                plan.outlooks().filter(PlannedOutcome.Blocked.class::isInstance).count();
         boolean later = plan.outlooks().anyMatch(PlannedOutcome.Later.class::isInstance);
         if (blocked == 0 && !plan.changes() && !later) {
             String hosts = QuantityText.count(hosts(plan), "host");
             // If every task was skipped, nothing was checked, so do not claim "up to date".
             return plan.outlooks().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
-                    ? style.paint(Ink.ADDED, "No changes.")
-                            + style.text(" " + hosts + " up to date.")
-                    : style.paint(Ink.BOLD, "Nothing to do.")
-                            + style.text(" No task applies to the " + hosts + ".");
+                    ? style.paint(Ink.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
+                    : style.paint(Ink.BOLD, "Nothing to do.") + style.text(" No task applies to the " + hosts + ".");
         }
         StringBuilder end = new StringBuilder("Plan: ");
         end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
@@ -91,29 +89,20 @@ public final class PlanText {
         List<String> parts = new ArrayList<>();
         parts.add(style.paint(Ink.BOLD, "plan") + "  " + style.line(plan.asked().line()));
         parts.add(QuantityText.count(hosts(plan), "host"));
-        parts.add(
-                "observed "
-                        + CLOCK.format(plan.made().atZone(zone))
-                        + " ("
-                        + OutputSanitizer.time(observing)
-                        + ")");
+        parts.add("observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
         return String.join("   ", parts);
     }
 
     private void play(PlayPlan play, List<String> lines) {
         lines.add("");
-        lines.add(
-                style.paint(Ink.BOLD, play.title())
-                        + style.text("   " + HostNameRanges.brief(play.hosts())));
+        lines.add(style.paint(Ink.BOLD, play.title()) + style.text("   " + HostNameRanges.brief(play.hosts())));
         if (!play.policy().isBlank()) {
             lines.add("  " + style.line(play.policy()));
         }
         if (play.allowsOutage()) {
-            lines.add(
-                    "  "
-                            + style.paint(Ink.ERROR, "! OUTAGE ALLOWED")
-                            + style.text(
-                                    ": allow_outage turns the service guards off; clusters may lose their quorum"));
+            lines.add("  "
+                    + style.paint(Ink.ERROR, "! OUTAGE ALLOWED")
+                    + style.text(": allow_outage turns the service guards off; clusters may lose their quorum"));
         }
         play.clusters().forEach(cluster -> cluster(cluster, lines));
         List<List<String>> blocks = play.rolls() ? byHost(play) : byTask(play);
@@ -124,27 +113,15 @@ public final class PlanText {
     }
 
     private void cluster(GuardedCluster cluster, List<String> lines) {
-        String name = cluster.service() + cluster.id().map(id -> " cluster " + id).orElse("");
+        String name =
+                cluster.service() + cluster.id().map(id -> " cluster " + id).orElse("");
         String order = cluster.hosts().size() == 1 ? "interrupts " : "one member at a time: ";
-        String leader =
-                cluster.leader()
-                        .map(host -> "; " + host + " transfers leadership first")
-                        .orElse("");
-        lines.add(
-                "  "
-                        + style.line(
-                                "guard for "
-                                        + name
-                                        + ": "
-                                        + order
-                                        + String.join(", ", cluster.hosts())
-                                        + leader));
+        String leader = cluster.leader()
+                .map(host -> "; " + host + " transfers leadership first")
+                .orElse("");
+        lines.add("  " + style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader));
         cluster.warnings()
-                .forEach(warning ->
-                        lines.add(
-                                "  "
-                                        + style.paint(Ink.WARNING, "warning")
-                                        + style.line(": " + warning)));
+                .forEach(warning -> lines.add("  " + style.paint(Ink.WARNING, "warning") + style.line(": " + warning)));
     }
 
     /** Groups the output by host, for rolling plays. */
@@ -169,10 +146,8 @@ public final class PlanText {
                 same.add(host);
                 sameAs = body;
             } else {
-                blocks.add(
-                        PlannedOutcomeText.withPrefix(
-                                "  " + style.paint(Ink.BOLD, cutPad(host, hostWidth)) + "  ",
-                                body));
+                blocks.add(PlannedOutcomeText.withPrefix(
+                        "  " + style.paint(Ink.BOLD, cutPad(host, hostWidth)) + "  ", body));
             }
         }
         blocks.add(sameLines(same, sameAs, groups, hostWidth));
@@ -180,25 +155,16 @@ public final class PlanText {
     }
 
     private List<String> sameLines(
-            List<String> same,
-            List<String> body,
-            SequencedMap<List<String>, List<String>> groups,
-            int hostWidth) {
+            List<String> same, List<String> body, SequencedMap<List<String>, List<String>> groups, int hostWidth) {
         if (same.isEmpty() || body.isEmpty()) {
             return List.of();
         }
         List<String> first = groups.getOrDefault(body, List.of());
-        String what =
-                groups.size() == 1 || first.isEmpty()
-                        ? "(same as above)"
-                        : "(same as " + first.getFirst() + ")";
-        return List.of(
-                "  "
-                        + style.paint(
-                                Ink.BOLD,
-                                OutputSanitizer.pad(HostNameRanges.brief(same), hostWidth))
-                        + "  "
-                        + style.text(what));
+        String what = groups.size() == 1 || first.isEmpty() ? "(same as above)" : "(same as " + first.getFirst() + ")";
+        return List.of("  "
+                + style.paint(Ink.BOLD, OutputSanitizer.pad(HostNameRanges.brief(same), hostWidth))
+                + "  "
+                + style.text(what));
     }
 
     private List<String> body(PlayPlan play, String host) {
@@ -215,20 +181,17 @@ public final class PlanText {
     /** Groups the output by task, for plays that run on all hosts at once. */
     private List<List<String>> byTask(PlayPlan play) {
         int titleWidth = width(shownTitles(play), MAX_TITLE_WIDTH);
-        int hostWidth =
-                width(
-                        play.tasks().stream()
-                                .flatMap(t -> groupByLines(play, t).keySet().stream())
-                                .toList(),
-                        MAX_HOSTS_WIDTH);
+        int hostWidth = width(
+                play.tasks().stream()
+                        .flatMap(t -> groupByLines(play, t).keySet().stream())
+                        .toList(),
+                MAX_HOSTS_WIDTH);
         List<List<String>> blocks = new ArrayList<>();
         for (TaskPlan task : play.tasks()) {
             String title = cutPad(task.title(), titleWidth);
             for (var group : groupByLines(play, task).entrySet()) {
                 String hosts = OutputSanitizer.pad(style.line(group.getKey()), hostWidth);
-                blocks.add(
-                        PlannedOutcomeText.withPrefix(
-                                "  " + title + "  " + hosts + "  ", group.getValue()));
+                blocks.add(PlannedOutcomeText.withPrefix("  " + title + "  " + hosts + "  ", group.getValue()));
                 title = " ".repeat(titleWidth);
             }
         }
@@ -239,13 +202,13 @@ public final class PlanText {
     private SequencedMap<String, List<String>> groupByLines(PlayPlan play, TaskPlan task) {
         SequencedMap<List<String>, List<String>> hosts = new LinkedHashMap<>();
         task.outlooks()
-                .forEach(o ->
-                        hosts.computeIfAbsent(outcomeText.lines(o.turns()), _ -> new ArrayList<>())
-                                .add(o.host()));
+                .forEach(o -> hosts.computeIfAbsent(outcomeText.lines(o.turns()), _ -> new ArrayList<>())
+                        .add(o.host()));
         SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
         hosts.forEach((lines, names) -> {
             if (!lines.isEmpty()) {
-                boolean everywhere = names.size() > 1 && names.size() == play.hosts().size();
+                boolean everywhere =
+                        names.size() > 1 && names.size() == play.hosts().size();
                 groups.put(everywhere ? "all" : HostNameRanges.brief(names), lines);
             }
         });
@@ -254,9 +217,8 @@ public final class PlanText {
 
     private List<String> shownTitles(PlayPlan play) {
         return play.tasks().stream()
-                .filter(t ->
-                        t.outlooks().stream()
-                                .anyMatch(o -> !outcomeText.lines(o.turns()).isEmpty()))
+                .filter(t -> t.outlooks().stream()
+                        .anyMatch(o -> !outcomeText.lines(o.turns()).isEmpty()))
                 .map(TaskPlan::title)
                 .toList();
     }
@@ -264,7 +226,10 @@ public final class PlanText {
     private int width(List<String> texts, int max) {
         return Math.min(
                 max,
-                texts.stream().mapToInt(w -> OutputSanitizer.width(style.line(w))).max().orElse(0));
+                texts.stream()
+                        .mapToInt(w -> OutputSanitizer.width(style.line(w)))
+                        .max()
+                        .orElse(0));
     }
 
     private String cutPad(String text, int width) {
@@ -290,9 +255,7 @@ public final class PlanText {
     private static long restarts(Plan plan) {
         return plan.outlooks()
                 .flatMap(o ->
-                        o instanceof PlannedOutcome.Acts acts
-                                ? acts.acts().stream()
-                                : java.util.stream.Stream.of())
+                        o instanceof PlannedOutcome.Acts acts ? acts.acts().stream() : java.util.stream.Stream.of())
                 .filter(a -> a.kind() == Act.Kind.INTERRUPT || a.disrupts())
                 .count();
     }

@@ -30,18 +30,13 @@ final class PlannedOutcomeText {
 
     private List<String> lines(PlannedOutcome outcome) {
         return switch (outcome) {
-            case PlannedOutcome.Same(Optional<String> message) when message.isPresent() ->
-                    withPrefix(style.paint(Ink.UNKNOWN, "·") + " ", lines(message.get()));
-            case PlannedOutcome.Same _ ->
-                    verbose ? List.of("  " + style.paint(Ink.FAINT, "unchanged")) : List.of();
+            case PlannedOutcome.Same(Optional<String> message)
+            when message.isPresent() -> withPrefix(style.paint(Ink.UNKNOWN, "·") + " ", lines(message.get()));
+            case PlannedOutcome.Same _ -> verbose ? List.of("  " + style.paint(Ink.FAINT, "unchanged")) : List.of();
             case PlannedOutcome.Skipped(String because) ->
-                    verbose
-                            ? List.of("  " + style.paint(Ink.FAINT, "skipped: " + oneLine(because)))
-                            : List.of();
-            case PlannedOutcome.Later(String because) ->
-                    List.of(style.paint(Ink.UNKNOWN, "?") + " " + known(because));
-            case PlannedOutcome.Blocked(String what, String why, String help) ->
-                    blocked(what, why, help);
+                verbose ? List.of("  " + style.paint(Ink.FAINT, "skipped: " + oneLine(because))) : List.of();
+            case PlannedOutcome.Later(String because) -> List.of(style.paint(Ink.UNKNOWN, "?") + " " + known(because));
+            case PlannedOutcome.Blocked(String what, String why, String help) -> blocked(what, why, help);
             case PlannedOutcome.Acts acts -> acts(acts);
         };
     }
@@ -71,30 +66,24 @@ final class PlannedOutcomeText {
         List<String> lines = new ArrayList<>();
         for (Act act : acts.acts()) {
             lines.addAll(
-                    withPrefix(
-                            symbol(act.kind()) + " " + style.line(act.subject()) + "  ",
-                            lines(act.description())));
+                    withPrefix(symbol(act.kind()) + " " + style.line(act.subject()) + "  ", lines(act.description())));
             act.difference().ifPresent(d -> lines.addAll(difference(d)));
         }
         if (!acts.unknown().isEmpty()) {
-            lines.add(
-                    style.paint(Ink.UNKNOWN, "?")
-                            + " "
-                            + style.line(String.join(", ", acts.unknown()))
-                            + "  known after this");
+            lines.add(style.paint(Ink.UNKNOWN, "?")
+                    + " "
+                    + style.line(String.join(", ", acts.unknown()))
+                    + "  known after this");
         }
         acts.cannotUndo()
-                .ifPresent(why ->
-                        lines.add(
-                                "  "
-                                        + style.paint(
-                                                Ink.WARNING,
-                                                "cannot be rolled back: " + oneLine(why))));
+                .ifPresent(why -> lines.add("  " + style.paint(Ink.WARNING, "cannot be rolled back: " + oneLine(why))));
         return lines;
     }
 
     private List<String> lines(String text) {
-        return text.isBlank() ? List.of("") : text.strip().lines().map(style::line).toList();
+        return text.isBlank()
+                ? List.of("")
+                : text.strip().lines().map(style::line).toList();
     }
 
     private String symbol(Act.Kind kind) {
@@ -123,12 +112,9 @@ final class PlannedOutcomeText {
             shown.add("    " + style.text("… " + (lines.size() - limit) + " more lines (-v)"));
         }
         if (lines.isEmpty()) {
-            String none =
-                    before.equals(after)
-                            ? "(empty)"
-                            : maskedBefore.equals(maskedAfter)
-                                    ? "(only a secret changes)"
-                                    : "(only line endings change)";
+            String none = before.equals(after)
+                    ? "(empty)"
+                    : maskedBefore.equals(maskedAfter) ? "(only a secret changes)" : "(only line endings change)";
             shown.add("    " + style.paint(Ink.FAINT, none));
         }
         return shown;

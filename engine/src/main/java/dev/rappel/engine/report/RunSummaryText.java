@@ -35,20 +35,13 @@ public final class RunSummaryText {
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.addAll(hosts(ended.hosts()));
-        ended.failure()
-                .ifPresent(failure -> {
-                    lines.add("");
-                    // The final failure wraps the task's message with the host and its state, so
-                    // match by substring.
-                    boolean alreadyReported = reported.stream().anyMatch(failure.what()::contains);
-                    lines.addAll(
-                            new FailureText(style)
-                                    .lines(
-                                            "",
-                                            alreadyReported
-                                                    ? failure.evidence(List.of())
-                                                    : failure));
-                });
+        ended.failure().ifPresent(failure -> {
+            lines.add("");
+            // The final failure wraps the task's message with the host and its state, so
+            // match by substring.
+            boolean alreadyReported = reported.stream().anyMatch(failure.what()::contains);
+            lines.addAll(new FailureText(style).lines("", alreadyReported ? failure.evidence(List.of()) : failure));
+        });
         if (!ended.next().isEmpty()) {
             lines.add("");
             NextCommandText.lines(ended.next()).forEach(line -> lines.add("  " + style.text(line)));
@@ -62,17 +55,14 @@ public final class RunSummaryText {
     public List<String> hosts(List<HostSummary> hosts) {
         List<String> lines = new ArrayList<>();
         List<Line> shown = inLines(hosts);
-        int width =
-                Math.min(
-                        MAX_HOSTS_WIDTH,
-                        shown.stream()
-                                .mapToInt(
-                                        l -> OutputSanitizer.width(HostNameRanges.brief(l.hosts())))
-                                .max()
-                                .orElse(0));
+        int width = Math.min(
+                MAX_HOSTS_WIDTH,
+                shown.stream()
+                        .mapToInt(l -> OutputSanitizer.width(HostNameRanges.brief(l.hosts())))
+                        .max()
+                        .orElse(0));
         for (Line line : shown) {
-            String names =
-                    OutputSanitizer.pad(style.line(HostNameRanges.brief(line.hosts())), width);
+            String names = OutputSanitizer.pad(style.line(HostNameRanges.brief(line.hosts())), width);
             HostResult alike = line.alike();
             lines.add(" " + mark(alike.standing()) + " " + names + "  " + what(alike));
         }
@@ -139,17 +129,17 @@ public final class RunSummaryText {
 
     private String last(Event.RunEnded ended) {
         long changed = ended.hosts().stream().filter(h -> h.changed() > 0).count();
-        String numbers =
-                QuantityText.count(ended.hosts().size(), "host")
-                        + ", "
-                        + changed
-                        + " changed, "
-                        + OutputSanitizer.time(ended.took());
+        String numbers = QuantityText.count(ended.hosts().size(), "host")
+                + ", "
+                + changed
+                + " changed, "
+                + OutputSanitizer.time(ended.took());
         if (ended.failure().isEmpty()) {
             return style.paint(Ink.ADDED, "Done.") + " " + numbers + ".";
         }
         boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
-        String word = stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
+        String word =
+                stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
         return style.paint(Ink.ERROR, word) + " " + numbers + ".";
     }
 

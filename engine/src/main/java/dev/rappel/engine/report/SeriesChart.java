@@ -24,8 +24,7 @@ record SeriesChart(TimeAxis timeline) {
      */
     record Series(String name, List<String> summary, List<Chart> charts, List<String> key) {}
 
-    record Chart(
-            String name, String highest, String points, List<Mark> marks, List<String> ticks) {}
+    record Chart(String name, String highest, String points, List<Mark> marks, List<String> ticks) {}
 
     record Mark(String x, String text) {}
 
@@ -41,12 +40,9 @@ record SeriesChart(TimeAxis timeline) {
             }
         }
         return samples.entrySet().stream()
-                .map(one ->
-                        series(
-                                one.getKey(),
-                                summaries.getOrDefault(one.getKey(), List.of()),
-                                one.getValue()))
-                .filter(series -> !series.summary().isEmpty() || !series.charts().isEmpty())
+                .map(one -> series(one.getKey(), summaries.getOrDefault(one.getKey(), List.of()), one.getValue()))
+                .filter(series ->
+                        !series.summary().isEmpty() || !series.charts().isEmpty())
                 .toList();
     }
 
@@ -57,27 +53,23 @@ record SeriesChart(TimeAxis timeline) {
         SequencedMap<String, List<double[]>> curves = new LinkedHashMap<>();
         for (Event.Sampled sample : samples) {
             double x = timeline.percent(sample.at());
-            sample.figures()
-                    .fields()
-                    .forEach((metric, value) -> {
-                        if (value instanceof Value.Text(String text)) {
-                            String before = texts.put(metric, text);
-                            if (before != null && !before.equals(text)) {
-                                String change = label(metric) + " " + before + " → " + text;
-                                marks.add(new Mark(TimeAxis.decimal(x), change));
-                                changes.add(timeline.clock(sample.at()) + "  " + change);
-                            }
-                        } else {
-                            curves.computeIfAbsent(metric, _ -> new ArrayList<>())
-                                    .add(new double[] {x, number(value)});
-                        }
-                    });
+            sample.figures().fields().forEach((metric, value) -> {
+                if (value instanceof Value.Text(String text)) {
+                    String before = texts.put(metric, text);
+                    if (before != null && !before.equals(text)) {
+                        String change = label(metric) + " " + before + " → " + text;
+                        marks.add(new Mark(TimeAxis.decimal(x), change));
+                        changes.add(timeline.clock(sample.at()) + "  " + change);
+                    }
+                } else {
+                    curves.computeIfAbsent(metric, _ -> new ArrayList<>()).add(new double[] {x, number(value)});
+                }
+            });
         }
-        List<Chart> charts =
-                curves.entrySet().stream()
-                        .filter(curve -> curve.getValue().stream().anyMatch(point -> point[1] != 0))
-                        .map(curve -> chart(curve.getKey(), curve.getValue(), marks))
-                        .toList();
+        List<Chart> charts = curves.entrySet().stream()
+                .filter(curve -> curve.getValue().stream().anyMatch(point -> point[1] != 0))
+                .map(curve -> chart(curve.getKey(), curve.getValue(), marks))
+                .toList();
         return new Series(
                 name,
                 summary.isEmpty() ? List.of() : List.of(String.join("\n", summary)),
@@ -98,9 +90,7 @@ record SeriesChart(TimeAxis timeline) {
                 number(highest) + (metric.endsWith("_ms") ? " ms" : ""),
                 curve.stream()
                         .map(point ->
-                                TimeAxis.decimal(point[0])
-                                        + ","
-                                        + TimeAxis.decimal(HEIGHT - 1 - point[1] * scale))
+                                TimeAxis.decimal(point[0]) + "," + TimeAxis.decimal(HEIGHT - 1 - point[1] * scale))
                         .collect(Collectors.joining(" ")),
                 marks,
                 timeline.ticks());

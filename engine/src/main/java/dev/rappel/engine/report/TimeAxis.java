@@ -13,8 +13,7 @@ import java.util.stream.IntStream;
 
 /** Places the events of a run on a time axis, in percent of its length. */
 record TimeAxis(Instant start, Instant end, ZoneId zone) {
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final int TICKS = 4;
 
     /**
@@ -52,11 +51,7 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
                 kind,
                 decimal(left),
                 decimal(percent(to) - left),
-                "%s, %s, %s"
-                        .formatted(
-                                title,
-                                clock(from),
-                                OutputSanitizer.time(Duration.between(from, to))));
+                "%s, %s, %s".formatted(title, clock(from), OutputSanitizer.time(Duration.between(from, to))));
     }
 
     static String decimal(double number) {
@@ -68,13 +63,15 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
         Map<String, HostTimeline> all = new HashMap<>();
         for (Event event : events) {
             switch (event) {
-                case Event.TaskEnded e when e.end() != Event.TaskEnd.SKIPPED ->
-                        of(all, e.place().host()).ended(e);
-                case Event.ActStarted e when e.act().disrupts() ->
-                        of(all, e.place().host()).stopped(e.at(), e.place(), e.act().line());
+                case Event.TaskEnded e
+                when e.end() != Event.TaskEnd.SKIPPED ->
+                    of(all, e.place().host()).ended(e);
+                case Event.ActStarted e
+                when e.act().disrupts() ->
+                    of(all, e.place().host()).stopped(e.at(), e.place(), e.act().line());
                 case Event.ActRefused e -> of(all, e.place().host()).refused();
-                case Event.ActEnded e when e.act().disrupts() ->
-                        of(all, e.place().host()).back(e.at());
+                case Event.ActEnded e
+                when e.act().disrupts() -> of(all, e.place().host()).back(e.at());
                 case Event.UndoStarted e -> of(all, e.host()).undoing(e.at());
                 case Event.UndoStepStarted e -> of(all, e.place().host()).undo(e);
                 case Event.UndoEnded e -> of(all, e.host()).undone(e);

@@ -78,8 +78,7 @@ final class BackgroundTasks {
         try {
             return new Event.BackgroundEnded(time.now(), name, task.end(), task.summary());
         } catch (RuntimeException e) {
-            return new Event.BackgroundEnded(
-                    time.now(), name, ModuleCall.nothing(), List.of("failed to stop: " + e));
+            return new Event.BackgroundEnded(time.now(), name, ModuleCall.nothing(), List.of("failed to stop: " + e));
         }
     }
 }

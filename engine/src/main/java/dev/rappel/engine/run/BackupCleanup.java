@@ -22,11 +22,11 @@ final class BackupCleanup {
     }
 
     void removeBackups(List<String> hosts) throws InterruptedException {
-        Set<String> excluded =
-                Stream.of(Event.HostStatus.STUCK, Event.HostStatus.UNREACHABLE)
-                        .flatMap(s -> context.state().hosts(s).stream())
-                        .collect(Collectors.toSet());
-        List<String> reachable = hosts.stream().filter(h -> !excluded.contains(h)).toList();
+        Set<String> excluded = Stream.of(Event.HostStatus.STUCK, Event.HostStatus.UNREACHABLE)
+                .flatMap(s -> context.state().hosts(s).stream())
+                .collect(Collectors.toSet());
+        List<String> reachable =
+                hosts.stream().filter(h -> !excluded.contains(h)).toList();
         List<Boolean> _ = context.parallel().each(reachable, this::removeBackups);
     }
 
@@ -50,12 +50,8 @@ final class BackupCleanup {
             Failure masked = context.settings().secrets().mask(failure);
             // Prefer the command's output: the failure's own message speaks of a rollback.
             String why = masked.evidence().stream().findFirst().orElseGet(masked::getMessage);
-            context.emit(
-                    new Event.Message(
-                            context.now(),
-                            change.place(),
-                            "could not remove the rollback backups: " + why,
-                            0));
+            context.emit(new Event.Message(
+                    context.now(), change.place(), "could not remove the rollback backups: " + why, 0));
             return false;
         }
     }

@@ -41,9 +41,7 @@ final class BatchRun {
             hosts.stream()
                     .filter(schedule::isDone)
                     .forEach(host ->
-                            finish(host)
-                                    .forEach(change ->
-                                            context.reportKept(change, "is needed by other hosts")));
+                            finish(host).forEach(change -> context.reportKept(change, "is needed by other hosts")));
             return rollBack(failures.get().hosts(), failures.get().task());
         }
         new StartedServicesCheck(context).settle(hosts);
@@ -68,8 +66,7 @@ final class BatchRun {
     }
 
     /** Rolls back the failed hosts and the unfinished hosts of the batch, in parallel. */
-    private List<HostFailure> rollBack(List<HostFailure> failed, int task)
-            throws InterruptedException {
+    private List<HostFailure> rollBack(List<HostFailure> failed, int task) throws InterruptedException {
         List<UnfinishedHostRollback.Result> results =
                 context.parallel().each(hosts, host -> rollBack(host, failed, task));
         boolean othersRolledBack = results.stream().anyMatch(UnfinishedHostRollback.Result::rolledBack);
@@ -80,12 +77,12 @@ final class BatchRun {
     }
 
     private UnfinishedHostRollback.Result rollBack(String host, List<HostFailure> failed, int task) {
-        Optional<HostFailure> own = failed.stream().filter(w -> w.host().equals(host)).findFirst();
+        Optional<HostFailure> own =
+                failed.stream().filter(w -> w.host().equals(host)).findFirst();
         return own.isPresent()
                 ? new UnfinishedHostRollback.Result(
                         false, own.map(hostFailure -> rollBack(hostFailure, isDelegated(task))))
-                : new UnfinishedHostRollback(context, partitions, host, task)
-                        .rollBack(failed.getFirst());
+                : new UnfinishedHostRollback(context, partitions, host, task).rollBack(failed.getFirst());
     }
 
     private boolean isDelegated(int task) {
@@ -100,9 +97,8 @@ final class BatchRun {
         String host = hostFailure.host();
         List<StartedChange> started = context.changes().begun(host);
         // An act that lost its connection counts as failed even if the host has reconnected.
-        boolean unreachable =
-                hostFailure.failure().kind() == Failure.Kind.UNREACHABLE
-                        && (started.isEmpty() || !started.getLast().hasFailed());
+        boolean unreachable = hostFailure.failure().kind() == Failure.Kind.UNREACHABLE
+                && (started.isEmpty() || !started.getLast().hasFailed());
         if (unreachable && !(delegated && started.isEmpty())) {
             context.emit(new Event.HostLost(context.now(), host, hostFailure.failure()));
         }
@@ -117,8 +113,7 @@ final class BatchRun {
             context.changes().close(host);
             return unreachable ? hostFailure.withPendingChanges(started) : hostFailure;
         }
-        Optional<Failure> rollbackFailure =
-                new Rollback(context, partitions).undo(host, started, false);
+        Optional<Failure> rollbackFailure = new Rollback(context, partitions).undo(host, started, false);
         context.changes().close(host);
         if (rollbackFailure.isEmpty()) {
             return new HostFailure(host, hostFailure.failure(), rollbackFailure, true);

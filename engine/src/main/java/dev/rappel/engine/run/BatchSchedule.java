@@ -54,10 +54,9 @@ final class BatchSchedule {
     Optional<Failures> run() throws InterruptedException {
         for (int task = 0; task < play.tasks().size(); task++) {
             int number = task;
-            List<String> due =
-                    hosts.stream()
-                            .filter(host -> progress.getOrDefault(host, 0) == number)
-                            .toList();
+            List<String> due = hosts.stream()
+                    .filter(host -> progress.getOrDefault(host, 0) == number)
+                    .toList();
             interruptions.admit(List.of());
             Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runTask(due, task);
             if (failures.isEmpty() && !deferred.isEmpty()) {
@@ -83,8 +82,7 @@ final class BatchSchedule {
         for (String host : hosts) {
             while (!deferred.containsKey(host)
                     && progress.getOrDefault(host, 0) <= guards.planned().lastStart(host)) {
-                Optional<Failures> failures =
-                        runWave(List.of(host), progress.getOrDefault(host, 0));
+                Optional<Failures> failures = runWave(List.of(host), progress.getOrDefault(host, 0));
                 if (failures.isPresent()) {
                     return failures;
                 }
@@ -95,25 +93,19 @@ final class BatchSchedule {
 
     private List<String> nextWave() throws InterruptedException {
         List<String> waiting = hosts.stream().filter(deferred::containsKey).toList();
-        List<Boolean> leads =
-                waiting.size() == 1
-                        ? List.of(false)
-                        : context.parallel()
-                                .each(
-                                        waiting,
-                                        host -> guards.anyLeads(interruptions.requestedBy(host)));
-        List<String> followersFirst =
-                IntStream.range(0, waiting.size())
-                        .boxed()
-                        .sorted(Comparator.comparing(leads::get))
-                        .map(waiting::get)
-                        .toList();
+        List<Boolean> leads = waiting.size() == 1
+                ? List.of(false)
+                : context.parallel().each(waiting, host -> guards.anyLeads(interruptions.requestedBy(host)));
+        List<String> followersFirst = IntStream.range(0, waiting.size())
+                .boxed()
+                .sorted(Comparator.comparing(leads::get))
+                .map(waiting::get)
+                .toList();
         List<String> wave = new ArrayList<>();
         List<AffectedMember> taken = new ArrayList<>();
         for (String host : followersFirst) {
             List<AffectedMember> members = interruptions.requestedBy(host);
-            if (members.stream()
-                    .noneMatch(member -> taken.stream().anyMatch(member::mayShareClusterWith))) {
+            if (members.stream().noneMatch(member -> taken.stream().anyMatch(member::mayShareClusterWith))) {
                 wave.add(host);
                 taken.addAll(members);
             }
@@ -121,8 +113,7 @@ final class BatchSchedule {
         return wave;
     }
 
-    private Optional<Failures> runWave(List<String> wave, int firstTask)
-            throws InterruptedException {
+    private Optional<Failures> runWave(List<String> wave, int firstTask) throws InterruptedException {
         interruptions.admit(wave);
         List<String> running = wave;
         for (int task = firstTask; task < play.tasks().size() && !running.isEmpty(); task++) {
@@ -130,8 +121,9 @@ final class BatchSchedule {
             if (failures.isPresent()) {
                 return failures;
             }
-            running =
-                    running.stream().filter(host -> !interruptions.openOn(host).isEmpty()).toList();
+            running = running.stream()
+                    .filter(host -> !interruptions.openOn(host).isEmpty())
+                    .toList();
         }
         return Optional.empty();
     }
@@ -141,26 +133,20 @@ final class BatchSchedule {
         Task task = play.tasks().get(number);
         due.stream()
                 .filter(host -> !deferred.containsKey(host))
-                .forEach(host ->
-                        IncludeConditionEvaluator.enter(
-                                play, number, context.host(host), context.values()));
+                .forEach(host -> IncludeConditionEvaluator.enter(play, number, context.host(host), context.values()));
         List<String> executors = task.runOnce() ? once(task, number, due) : due;
-        List<HostResult> results =
-                context.parallel().each(executors, host -> runOn(host, task, number));
+        List<HostResult> results = context.parallel().each(executors, host -> runOn(host, task, number));
         Map<String, HostResult> resultByHost = new HashMap<>();
-        IntStream.range(0, executors.size())
-                .forEach(i -> resultByHost.put(executors.get(i), results.get(i)));
+        IntStream.range(0, executors.size()).forEach(i -> resultByHost.put(executors.get(i), results.get(i)));
         List<HostFailure> failed = new ArrayList<>();
         boolean stopped = false;
         for (String host : due) {
-            switch (checkMembers(
-                    host, number, resultByHost.getOrDefault(host, new HostResult.Succeeded()))) {
+            switch (checkMembers(host, number, resultByHost.getOrDefault(host, new HostResult.Succeeded()))) {
                 case HostResult.Succeeded _ -> progress.put(host, number + 1);
                 case HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> stopped = true;
                 case HostResult.Failed result ->
-                        failed.add(
-                                new HostFailure(host, result.failure(), Optional.empty(), false));
+                    failed.add(new HostFailure(host, result.failure(), Optional.empty(), false));
             }
         }
         if (failed.isEmpty() && stopped) {
@@ -174,13 +160,9 @@ final class BatchSchedule {
         if (due.isEmpty() || doneOnce.contains(number)) {
             return List.of();
         }
-        return List.of(
-                IncludeConditionEvaluator.runOnceHost(
-                                play,
-                                task,
-                                due.stream().map(context::host).toList(),
-                                context.values())
-                        .name());
+        return List.of(IncludeConditionEvaluator.runOnceHost(
+                        play, task, due.stream().map(context::host).toList(), context.values())
+                .name());
     }
 
     /** Fails a host that finishes the play while a temporarily interrupted member is still down. */
@@ -192,26 +174,19 @@ final class BatchSchedule {
                 .filter(BatchInterruptions.Open::mustReturn)
                 .findFirst()
                 .map(BatchInterruptions.Open::member)
-                .<HostResult>map(member ->
-                        new HostResult.Failed(
-                                host,
-                                Failure.of(
-                                                Failure.Kind.FAILED,
-                                                member.service()
-                                                        + " did not come back on "
-                                                        + member.host())
-                                        .why("it was interrupted and no later task started it")
-                                        .help(
-                                                "start the service on that host; after a reboot, check that its unit is enabled")))
+                .<HostResult>map(member -> new HostResult.Failed(
+                        host,
+                        Failure.of(Failure.Kind.FAILED, member.service() + " did not come back on " + member.host())
+                                .why("it was interrupted and no later task started it")
+                                .help("start the service on that host; after a reboot, check that its unit"
+                                        + " is enabled")))
                 .orElse(result);
     }
 
     /** Never throws: one host must not abort the others in the middle of a task. */
     private HostResult runOn(String host, Task task, int number) {
-        HostTaskRun run =
-                Objects.requireNonNullElseGet(
-                        deferred.remove(host),
-                        () -> new HostTaskRun(guards, interruptions, task, number, host));
+        HostTaskRun run = Objects.requireNonNullElseGet(
+                deferred.remove(host), () -> new HostTaskRun(guards, interruptions, task, number, host));
         try {
             HostResult result = run.run();
             if (result instanceof HostResult.Deferred) {

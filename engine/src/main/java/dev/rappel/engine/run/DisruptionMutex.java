@@ -46,10 +46,7 @@ final class DisruptionMutex {
         void checkNoOtherHostStuck() throws Failure {
             if (!part.stuck.isEmpty() && !part.stuck.equals(part.holder)) {
                 throw Failure.of(Failure.Kind.STUCK, part.holder + " was not rolled back")
-                        .why(
-                                part.stuck
-                                        + " could not be rolled back, and the two must not be"
-                                        + " down together")
+                        .why(part.stuck + " could not be rolled back, and the two must not be" + " down together")
                         .help("bring " + part.stuck + " back first, then check " + part.holder);
             }
         }

@@ -38,22 +38,19 @@ final class EarlyUpload implements AutoCloseable {
      * Creates the staging directory; $1 is the total size of the files. Requires ample free space,
      * so that staging does not use up the space that the plan found at the destinations.
      */
-    private static final String CREATE_STAGING =
-            """
-            # Makes a place for files that are sent early
-            d=%s
-            [ -d "$d" ] || { mkdir -p "${d%%/*}" && mkdir -m 700 "$d"; } || exit
-            set -- "$1" $(stat -f -c '%%a %%S' "$d")
-            [ $(($2 * $3 / 8)) -gt "$1" ]
-            """
-                    .formatted(Upload.PREFETCH_DIRECTORY);
+    private static final String CREATE_STAGING = """
+        # Makes a place for files that are sent early
+        d=%s
+        [ -d "$d" ] || { mkdir -p "${d%%/*}" && mkdir -m 700 "$d"; } || exit
+        set -- "$1" $(stat -f -c '%%a %%S' "$d")
+        [ $(($2 * $3 / 8)) -gt "$1" ]
+        """.formatted(Upload.PREFETCH_DIRECTORY);
 
     private static final String REMOVE_STAGING =
             """
             # Takes away files that were sent early
             rm -rf %1$s %2$s%1$s
-            """
-                    .formatted(Upload.PREFETCH_DIRECTORY, HostFileDigest.CACHE_DIRECTORY);
+            """.formatted(Upload.PREFETCH_DIRECTORY, HostFileDigest.CACHE_DIRECTORY);
 
     private final RunContext context;
     private final Play play;
@@ -71,8 +68,7 @@ final class EarlyUpload implements AutoCloseable {
         for (String host : hosts) {
             List<Upload> files = largeFiles(host);
             if (!files.isEmpty()) {
-                uploads.computeIfAbsent(
-                        host, _ -> Thread.ofVirtual().start(() -> send(host, files)));
+                uploads.computeIfAbsent(host, _ -> Thread.ofVirtual().start(() -> send(host, files)));
             }
         }
     }
@@ -84,16 +80,13 @@ final class EarlyUpload implements AutoCloseable {
                 .flatMap(task -> task.on(host).stream())
                 .flatMap(on -> on.turns().stream())
                 .flatMap(outcome ->
-                        outcome instanceof PlannedOutcome.Acts(var acts, var _, var _)
-                                ? acts.stream()
-                                : Stream.empty())
+                        outcome instanceof PlannedOutcome.Acts(var acts, var _, var _) ? acts.stream() : Stream.empty())
                 .flatMap(act -> act.steps().stream())
-                .flatMap(step ->
-                        step instanceof Step.Put(Upload upload)
-                                        && upload.content() instanceof FileContent.Local local
-                                        && local.size() > Upload.PREFETCH_THRESHOLD
-                                ? Stream.of(upload.prefetch())
-                                : Stream.empty())
+                .flatMap(step -> step instanceof Step.Put(Upload upload)
+                                && upload.content() instanceof FileContent.Local local
+                                && local.size() > Upload.PREFETCH_THRESHOLD
+                        ? Stream.of(upload.prefetch())
+                        : Stream.empty())
                 .distinct()
                 .toList();
     }
@@ -102,7 +95,8 @@ final class EarlyUpload implements AutoCloseable {
         try {
             HostAccess access = connect(host);
             long size = files.stream().mapToLong(f -> f.content().size()).sum();
-            if (access.run(Script.of(CREATE_STAGING, SCRIPT_TIMEOUT, new Value.Int(size))).ok()) {
+            if (access.run(Script.of(CREATE_STAGING, SCRIPT_TIMEOUT, new Value.Int(size)))
+                    .ok()) {
                 for (Upload file : files) {
                     access.upload(file);
                 }
@@ -129,10 +123,8 @@ final class EarlyUpload implements AutoCloseable {
         for (String host : hosts) {
             Thread one = uploads.get(host);
             if (one != null && !context.stop().interruptibly(() -> one.join(REPORT_AFTER))) {
-                Event.TaskPlace place =
-                        new Event.TaskPlace(plan.number(), 0, 0, host, "large files");
-                context.emit(
-                        new Event.Message(context.now(), place, "are still being uploaded", 0));
+                Event.TaskPlace place = new Event.TaskPlace(plan.number(), 0, 0, host, "large files");
+                context.emit(new Event.Message(context.now(), place, "are still being uploaded", 0));
                 boolean _ = context.stop().interruptibly(() -> one.join(Duration.ofDays(1)));
             }
         }
@@ -142,11 +134,9 @@ final class EarlyUpload implements AutoCloseable {
     @Override
     public void close() {
         uploads.values().forEach(Thread::interrupt);
-        List<Thread> cleaning =
-                uploads.entrySet().stream()
-                        .map(one ->
-                                Thread.ofVirtual().start(() -> clean(one.getKey(), one.getValue())))
-                        .toList();
+        List<Thread> cleaning = uploads.entrySet().stream()
+                .map(one -> Thread.ofVirtual().start(() -> clean(one.getKey(), one.getValue())))
+                .toList();
         boolean interrupted = false;
         for (Thread one : cleaning) {
             try {

@@ -57,9 +57,7 @@ final class GuardCheck implements AutoCloseable {
         List<AffectedMember> all = new ArrayList<>();
         for (Act act : acts) {
             List<AffectedMember> members =
-                    context.stop()
-                            .interruptibly(() ->
-                                    services.affectedBy(MemberFinder.guardedTargets(act), ready));
+                    context.stop().interruptibly(() -> services.affectedBy(MemberFinder.guardedTargets(act), ready));
             membersByAct.put(act, members);
             all.addAll(members);
         }
@@ -71,8 +69,7 @@ final class GuardCheck implements AutoCloseable {
      *
      * @param number the zero-based index of the act in its change
      */
-    Optional<AttemptResult> check(
-            int number, Act act, StartedChange change, Guard guard, Remedy remedy)
+    Optional<AttemptResult> check(int number, Act act, StartedChange change, Guard guard, Remedy remedy)
             throws Failure, InterruptedException {
         if (partitionLock.isEmpty()) {
             releaseClusters(); // the partition is always locked first
@@ -91,52 +88,32 @@ final class GuardCheck implements AutoCloseable {
         return switch (verdict) {
             case GuardVerdict.Allowed _ -> Optional.empty();
             case GuardVerdict.Denied denied ->
-                    Optional.of(
-                            new AttemptResult.Failed(
-                                    Failure.of(
-                                                    Failure.Kind.REFUSED,
-                                                    ready.title()
-                                                            + ": "
-                                                            + act.line()
-                                                            + " is not safe now")
-                                            .why(denied.why())
-                                            .help(denied.help()),
-                                    false));
+                Optional.of(new AttemptResult.Failed(
+                        Failure.of(Failure.Kind.REFUSED, ready.title() + ": " + act.line() + " is not safe now")
+                                .why(denied.why())
+                                .help(denied.help()),
+                        false));
         };
     }
 
-    private GuardVerdict checkServices(
-            int number, List<AffectedMember> members, GuardVerdict.Allowed own)
+    private GuardVerdict checkServices(int number, List<AffectedMember> members, GuardVerdict.Allowed own)
             throws Failure, InterruptedException {
         if (members.isEmpty()) {
             return own;
         }
         PlayGuards play = services.play();
         if (clusterLocks.isEmpty()) {
-            context.stop()
-                    .interruptibly(() -> {
-                        play.lockClusters(place, members, clusterLocks);
-                        return true;
-                    });
+            context.stop().interruptibly(() -> {
+                play.lockClusters(place, members, clusterLocks);
+                return true;
+            });
         }
         SequencedMap<String, Value> seen = new LinkedHashMap<>(own.seen().fields());
         for (AffectedMember member : members) {
-            GuardVerdict verdict =
-                    withRemedies(
-                            number,
-                            () ->
-                                    context.stop()
-                                            .interruptibly(() ->
-                                                    play.canSpare(
-                                                            place,
-                                                            member,
-                                                            ServiceMember.Purpose.ACT)),
-                            remedy ->
-                                    member.member()
-                                            .prepare(
-                                                    play.host(
-                                                            place, member.host(), member.rights()),
-                                                    remedy));
+            GuardVerdict verdict = withRemedies(
+                    number,
+                    () -> context.stop().interruptibly(() -> play.canSpare(place, member, ServiceMember.Purpose.ACT)),
+                    remedy -> member.member().prepare(play.host(place, member.host(), member.rights()), remedy));
             if (verdict instanceof GuardVerdict.Denied) {
                 return verdict;
             }
@@ -145,8 +122,7 @@ final class GuardCheck implements AutoCloseable {
         return new GuardVerdict.Allowed(new Value.MapValue(seen));
     }
 
-    private GuardVerdict withRemedies(int number, Guard guard, Remedy remedy)
-            throws Failure, InterruptedException {
+    private GuardVerdict withRemedies(int number, Guard guard, Remedy remedy) throws Failure, InterruptedException {
         GuardVerdict verdict = guard.verdict();
         for (int i = 0;
                 i < MAX_REMEDIES
@@ -196,19 +172,14 @@ final class GuardCheck implements AutoCloseable {
     }
 
     private void report(String text) {
-        context.emit(
-                new Event.Progress(context.now(), place, context.settings().secrets().mask(text)));
+        context.emit(new Event.Progress(
+                context.now(), place, context.settings().secrets().mask(text)));
     }
 
     private boolean lockPartition() throws InterruptedException {
         // Store the lock immediately, so that it is released even if a stop is requested now.
-        partitionLock =
-                Optional.of(
-                        context.disruptionLocks()
-                                .acquire(
-                                        services.play().partitions().partitionOf(ready.on()),
-                                        ready.on(),
-                                        this::report));
+        partitionLock = Optional.of(context.disruptionLocks()
+                .acquire(services.play().partitions().partitionOf(ready.on()), ready.on(), this::report));
         return true;
     }
 

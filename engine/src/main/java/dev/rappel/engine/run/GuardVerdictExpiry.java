@@ -42,14 +42,12 @@ final class GuardVerdictExpiry {
     static final String EXPIRED_MESSAGE = "rappel: the answer of the guard is too old";
 
     /** Prepended to the disruptive script. */
-    static final String CHECK =
-            """
-            read -r rappel_up rappel_rest < /proc/uptime
-            rappel_up=$((${rappel_up%%.*} - rappel_asked))
-            if [ "$rappel_up" -lt 0 ] || [ "$rappel_up" -gt "$rappel_good" ]; then echo 'OLD' >&2; exit 76; fi
-            unset rappel_up rappel_rest rappel_asked rappel_good
-            """
-                    .replace("OLD", EXPIRED_MESSAGE);
+    static final String CHECK = """
+        read -r rappel_up rappel_rest < /proc/uptime
+        rappel_up=$((${rappel_up%%.*} - rappel_asked))
+        if [ "$rappel_up" -lt 0 ] || [ "$rappel_up" -gt "$rappel_good" ]; then echo 'OLD' >&2; exit 76; fi
+        unset rappel_up rappel_rest rappel_asked rappel_good
+        """.replace("OLD", EXPIRED_MESSAGE);
 
     private final String uptimeAtCheck;
     private final int validitySeconds;
@@ -57,8 +55,7 @@ final class GuardVerdictExpiry {
     private boolean checked;
     private boolean expired;
 
-    private GuardVerdictExpiry(
-            String uptimeAtCheck, int validitySeconds, Optional<Step> interrupts) {
+    private GuardVerdictExpiry(String uptimeAtCheck, int validitySeconds, Optional<Step> interrupts) {
         this.uptimeAtCheck = uptimeAtCheck;
         this.validitySeconds = validitySeconds;
         this.interrupts = interrupts;
@@ -89,9 +86,7 @@ final class GuardVerdictExpiry {
 
     /** Returns the progress message for a repeated guard check. */
     String retryMessage() {
-        return "the guard check was older than "
-                + validitySeconds
-                + "s when the interruption was due: checking again";
+        return "the guard check was older than " + validitySeconds + "s when the interruption was due: checking again";
     }
 
     /**
@@ -101,10 +96,9 @@ final class GuardVerdictExpiry {
      */
     Failure tooSlow(String title) {
         return Failure.of(Failure.Kind.REFUSED, title + " is not safe now")
-                .why(
-                        "the hosts responded too slowly: every guard check expired, the last one after "
-                                + validitySeconds
-                                + "s")
+                .why("the hosts responded too slowly: every guard check expired, the last one after "
+                        + validitySeconds
+                        + "s")
                 .help("find out why the hosts are responding slowly");
     }
 
@@ -137,17 +131,11 @@ final class GuardVerdictExpiry {
     private Script withExpiryCheck(Script script) throws Failure {
         if (!uptimeAtCheck.matches("[0-9]{1,12}")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the host's uptime")
-                    .help(
-                            "mount /proc on the host: Rappel needs it to measure the age of a guard check");
+                    .help("mount /proc on the host: Rappel needs it to measure the age of a guard check");
         }
         SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
         environment.put("rappel_asked", new Value.Text(uptimeAtCheck));
         environment.put("rappel_good", new Value.Int(validitySeconds));
-        return new Script(
-                CHECK + script.text(),
-                script.parameters(),
-                environment,
-                script.deadline(),
-                script.impact());
+        return new Script(CHECK + script.text(), script.parameters(), environment, script.deadline(), script.impact());
     }
 }

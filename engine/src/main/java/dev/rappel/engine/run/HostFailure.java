@@ -18,21 +18,18 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
      * @param changed whether the run changed any host
      */
     static Failure combine(List<HostFailure> all, boolean changed) {
-        Optional<HostFailure> stuck = all.stream().filter(w -> w.stuck().isPresent()).findFirst();
+        Optional<HostFailure> stuck =
+                all.stream().filter(w -> w.stuck().isPresent()).findFirst();
         if (stuck.isPresent()) {
             return stuck(stuck.get()).evidence(others(stuck.get(), all));
         }
         HostFailure first =
-                all.stream()
-                        .filter(HostFailure::isUnreachable)
-                        .findFirst()
-                        .orElseGet(() -> primaryFailure(all));
+                all.stream().filter(HostFailure::isUnreachable).findFirst().orElseGet(() -> primaryFailure(all));
         Failure failure = first.failure();
-        Failure named =
-                Failure.of(kind(first, changed), describeHosts(first, all) + ": " + failure.what())
-                        .why(failure.why())
-                        .help(help(first, all))
-                        .evidence(others(first, all));
+        Failure named = Failure.of(kind(first, changed), describeHosts(first, all) + ": " + failure.what())
+                .why(failure.why())
+                .help(help(first, all))
+                .evidence(others(first, all));
         return failure.getCause() == null ? named : named.cause(failure.getCause());
     }
 
@@ -43,9 +40,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         List<String> lines = new ArrayList<>(first.failure().help().lines().toList());
         if (first.failure().kind() == Failure.Kind.LOCKED) {
             all.stream()
-                    .filter(w ->
-                            !w.host().equals(first.host())
-                                    && w.failure().kind() == Failure.Kind.LOCKED)
+                    .filter(w -> !w.host().equals(first.host()) && w.failure().kind() == Failure.Kind.LOCKED)
                     .flatMap(w -> w.failure().help().lines().skip(1))
                     .forEach(lines::add);
         }
@@ -64,11 +59,11 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
 
     /** Names the host and the number of others with the same failure. */
     private static String describeHosts(HostFailure first, List<HostFailure> all) {
-        long more =
-                all.stream().filter(w -> w.failure().what().equals(first.failure().what())).count()
-                        - 1;
-        return first.host()
-                + (more == 0 ? "" : " and " + more + (more == 1 ? " other" : " others"));
+        long more = all.stream()
+                        .filter(w -> w.failure().what().equals(first.failure().what()))
+                        .count()
+                - 1;
+        return first.host() + (more == 0 ? "" : " and " + more + (more == 1 ? " other" : " others"));
     }
 
     private boolean isUnreachable() {
@@ -88,10 +83,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
     HostFailure stuck(Failure why, List<StartedChange> changes) {
         boolean lost = why.kind() == Failure.Kind.UNREACHABLE;
         return new HostFailure(
-                host,
-                failure,
-                Optional.of(lost ? why.help(withPendingChanges(why.help(), changes)) : why),
-                false);
+                host, failure, Optional.of(lost ? why.help(withPendingChanges(why.help(), changes)) : why), false);
     }
 
     /**
@@ -107,16 +99,14 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         help.append(help.isEmpty() ? "" : "\n")
                 .append("once ")
                 .append(host)
-                .append(
-                        " is reachable again, check these changes, which were started there and not rolled back:");
+                .append(" is reachable again, check these changes, which were started there and not rolled back:");
         changes.forEach(b -> help.append("\n  ").append(b.line()));
         return help.toString();
     }
 
     /** Appends the advice to run again, which continues with the rolled-back host. */
     static String withRerunAdvice(String help) {
-        return (help.isEmpty() ? "" : help + "; ")
-                + "once that is fixed, run it again: it continues with this host";
+        return (help.isEmpty() ? "" : help + "; ") + "once that is fixed, run it again: it continues with this host";
     }
 
     private static Failure.Kind kind(HostFailure first, boolean changed) {
@@ -133,10 +123,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         Failure why = failed.stuck().orElse(failed.failure());
         return Failure.of(
                         Failure.Kind.STUCK,
-                        failed.host()
-                                + ": "
-                                + failed.failure().what()
-                                + ", and it could not be rolled back")
+                        failed.host() + ": " + failed.failure().what() + ", and it could not be rolled back")
                 .why(
                         failed.failure().why().isEmpty()
                                 ? why.getMessage()

@@ -46,20 +46,17 @@ final class HostOrderFactsRefresh {
         if (names.isEmpty()) {
             return;
         }
-        List<Optional<HostResult>> results =
-                context.parallel().each(hosts, host -> refresh(names, host));
+        List<Optional<HostResult>> results = context.parallel().each(hosts, host -> refresh(names, host));
         for (Optional<HostResult> result : results) {
             if (result.isPresent()) {
                 switch (result.get()) {
                     case HostResult.Failed(String host, Failure failure) ->
-                            throw Failure.of(
-                                            failure.kind(),
-                                            host
-                                                    + ": cannot read the facts that decide the"
-                                                    + " order of hosts")
-                                    .why(failure.getMessage())
-                                    .help(failure.help())
-                                    .evidence(failure.evidence());
+                        throw Failure.of(
+                                        failure.kind(),
+                                        host + ": cannot read the facts that decide the" + " order of hosts")
+                                .why(failure.getMessage())
+                                .help(failure.help())
+                                .evidence(failure.evidence());
                     case HostResult.Stopped _ -> throw new InterruptedException();
                     case HostResult.Succeeded _, HostResult.Deferred _ -> {}
                 }
@@ -68,8 +65,7 @@ final class HostOrderFactsRefresh {
     }
 
     private Optional<HostResult> refresh(Set<String> names, String host) {
-        if (IncludeConditionEvaluator.skipsPlay(
-                plays.getLast(), context.host(host), context.values())) {
+        if (IncludeConditionEvaluator.skipsPlay(plays.getLast(), context.host(host), context.values())) {
             return Optional.empty();
         }
         try {
@@ -86,8 +82,8 @@ final class HostOrderFactsRefresh {
 
     private void refresh(Play play, Task task, String host) throws Failure, InterruptedException {
         List<Value.MapValue> results = new ArrayList<>();
-        List<CallResolver.Iteration> iterations =
-                context.calls().iterations(play, task, context.host(host), context.values().bindings(host));
+        List<CallResolver.Iteration> iterations = context.calls()
+                .iterations(play, task, context.host(host), context.values().bindings(host));
         for (CallResolver.Iteration iteration : iterations) {
             CallResolution prepared = iteration.prepare(context.values().bindings(host));
             if (prepared instanceof CallResolution.Ready<?, ?> ready) {
@@ -104,22 +100,13 @@ final class HostOrderFactsRefresh {
 
     /** Refreshes the task's facts; returns its result if the task has nothing to change. */
     private <A extends Record, S> Optional<Value.MapValue> observe(
-            CallResolution.Ready<A, S> ready, Task task, String host)
-            throws Failure, InterruptedException {
+            CallResolution.Ready<A, S> ready, Task task, String host) throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         Event.TaskPlace place = new Event.TaskPlace(number, 0, 0, host, ready.title());
-        S state =
-                context.stop()
-                        .interruptibly(() ->
-                                HostObserver.at(
-                                        () ->
-                                                TaskHostAccess.hosts(
-                                                        context,
-                                                        partitions,
-                                                        place,
-                                                        ready.on(),
-                                                        ready.rights()),
-                                        module.observe(ready.call())));
+        S state = context.stop()
+                .interruptibly(() -> HostObserver.at(
+                        () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.rights()),
+                        module.observe(ready.call())));
         Value.MapValue facts = module.facts(state);
         for (DeclaredOutput fact : task.module().facts()) {
             Optional<Value> value = Optional.ofNullable(facts.fields().get(fact.name()));

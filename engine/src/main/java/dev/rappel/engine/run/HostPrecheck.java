@@ -30,8 +30,7 @@ import java.util.stream.IntStream;
  * stops before the host rather than partway through it, and an external edit cannot be mistaken for
  * the effect of a command.
  */
-record HostPrecheck(
-        RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
+record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
     /** Does nothing unless this is the first task that may change the host. */
     void before(Event.TaskPlace place) throws Failure, InterruptedException {
         if (place.turn() != 0
@@ -60,15 +59,12 @@ record HostPrecheck(
     private void checkIdentity(Event.TaskPlace place) throws Failure, InterruptedException {
         Plan approved = context.state().plan();
         // An irreversible change of this run, such as a restore, may have replaced the service.
-        if (approved.identities().stream()
-                        .noneMatch(identity -> identity.host().equals(host.name()))
+        if (approved.identities().stream().noneMatch(identity -> identity.host().equals(host.name()))
                 || context.changes().anyIrreversible()) {
             return;
         }
-        IdentityProbe probe =
-                new IdentityProbe(context.inventory(), context.calls(), context.hosts());
-        List<String> replacements =
-                approved.replacements(context.stop().interruptibly(() -> probe.on(host.name())));
+        IdentityProbe probe = new IdentityProbe(context.inventory(), context.calls(), context.hosts());
+        List<String> replacements = approved.replacements(context.stop().interruptibly(() -> probe.on(host.name())));
         if (!replacements.isEmpty()) {
             throw Failure.of(
                             context.state().isChanged() ? Failure.Kind.FAILED : Failure.Kind.STALE,
@@ -89,11 +85,11 @@ record HostPrecheck(
         for (int number = place.task(); number < play.tasks().size(); number++) {
             Task task = play.tasks().get(number);
             List<PlannedOutcome> outcomes = outcomes(number);
-            List<Act> acts =
-                    outcomes.stream().flatMap(outcome -> outcome.changingActs().stream()).toList();
+            List<Act> acts = outcomes.stream()
+                    .flatMap(outcome -> outcome.changingActs().stream())
+                    .toList();
             if (task.delegateTo().isEmpty()) {
-                if (number > place.task()
-                        && (unpredictable || acts.stream().anyMatch(PlannedActs::overwrites))) {
+                if (number > place.task() && (unpredictable || acts.stream().anyMatch(PlannedActs::overwrites))) {
                     checkTask(
                             place,
                             number,
@@ -115,23 +111,18 @@ record HostPrecheck(
         List<CallResolver.Iteration> iterations =
                 context.calls().iterations(play, play.tasks().get(number), host, names);
         List<Act> earlier = new ArrayList<>(before);
-        for (int iteration = 0;
-                iteration < Math.min(iterations.size(), outcomes.size());
-                iteration++) {
+        for (int iteration = 0; iteration < Math.min(iterations.size(), outcomes.size()); iteration++) {
             PlannedOutcome outcome = outcomes.get(iteration);
             if ((outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Acts)
-                    && iterations.get(iteration).prepare(names)
-                            instanceof CallResolution.Ready<?, ?> ready
+                    && iterations.get(iteration).prepare(names) instanceof CallResolution.Ready<?, ?> ready
                     && ready.mayChangeHost()
                     && ready.finished().isEmpty()) {
                 PlannedActs planned = PlannedActs.of(plan, number, host.name(), iteration, false);
-                List<Act> unapproved =
-                        planned.unapproved(
-                                context.stop().interruptibly(() -> needed(place, ready, earlier)),
-                                host.name(),
-                                done());
+                List<Act> unapproved = planned.unapproved(
+                        context.stop().interruptibly(() -> needed(place, ready, earlier)), host.name(), done());
                 if (!unapproved.isEmpty()) {
-                    throw planned.refusal(ready.title(), unapproved, context.state().isChanged());
+                    throw planned.refusal(
+                            ready.title(), unapproved, context.state().isChanged());
                 }
             }
             earlier.addAll(outcome.changingActs());
@@ -139,16 +130,12 @@ record HostPrecheck(
     }
 
     private <A extends Record, S> List<Act> needed(
-            Event.TaskPlace place, CallResolution.Ready<A, S> ready, List<Act> earlier)
-            throws InterruptedException {
+            Event.TaskPlace place, CallResolution.Ready<A, S> ready, List<Act> earlier) throws InterruptedException {
         Module<A, S> module = ready.module();
         try {
-            S state =
-                    HostObserver.at(
-                            () ->
-                                    TaskHostAccess.hosts(
-                                            context, partitions, place, ready.on(), ready.rights()),
-                            module.observe(ready.call()));
+            S state = HostObserver.at(
+                    () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.rights()),
+                    module.observe(ready.call()));
             return module.diff(module.predict(state, ready.call(), earlier), ready.call())
                             instanceof Change.Some<S> some
                     ? some.acts()

@@ -54,12 +54,7 @@ final class HostTaskRun {
 
     private int nextIteration;
 
-    HostTaskRun(
-            PlayGuards guards,
-            BatchInterruptions interruptions,
-            Task task,
-            int number,
-            String host) {
+    HostTaskRun(PlayGuards guards, BatchInterruptions interruptions, Task task, int number, String host) {
         this.guards = guards;
         this.interruptions = interruptions;
         this.context = guards.context();
@@ -76,8 +71,7 @@ final class HostTaskRun {
         SequencedMap<String, Value> all = new LinkedHashMap<>(facts);
         task.register()
                 .filter(_ -> !IncludeConditionEvaluator.keepsRegistered(play, task, host, seen()))
-                .ifPresent(
-                        name -> evaluation().registered(results).ifPresent(v -> all.put(name, v)));
+                .ifPresent(name -> evaluation().registered(results).ifPresent(v -> all.put(name, v)));
         return all;
     }
 
@@ -114,17 +108,15 @@ final class HostTaskRun {
 
     private HostResult turn(int turn, CallResolver.Iteration iteration) throws InterruptedException {
         CallResolution resolution = iteration.prepare(seen());
-        String title =
-                resolution instanceof CallResolution.Ready<?, ?> ready
-                        ? ready.title()
-                        : CallResolver.title(task, evaluation().names());
-        Event.TaskPlace place =
-                new Event.TaskPlace(
-                        plan.number(),
-                        number,
-                        turn,
-                        host.name(),
-                        context.settings().secrets().mask(title));
+        String title = resolution instanceof CallResolution.Ready<?, ?> ready
+                ? ready.title()
+                : CallResolver.title(task, evaluation().names());
+        Event.TaskPlace place = new Event.TaskPlace(
+                plan.number(),
+                number,
+                turn,
+                host.name(),
+                context.settings().secrets().mask(title));
         TimeSource.Stopwatch watch = context.time().stopwatch();
         context.emit(new Event.TaskStarted(context.now(), place));
         context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
@@ -140,23 +132,21 @@ final class HostTaskRun {
                 yield new HostResult.Succeeded();
             }
             case CallResolution.Later(var names) ->
-                    failed(
-                            place,
-                            Failure.of(Failure.Kind.REFUSED, place.title())
-                                    .why("undefined on this host: " + String.join(", ", names))
-                                    .help("the task that sets it did not run on " + host.name()),
-                            watch);
-            case CallResolution.Invalid(Diagnostic diagnostic) ->
-                    failed(place, invalidTask(place, diagnostic), watch);
+                failed(
+                        place,
+                        Failure.of(Failure.Kind.REFUSED, place.title())
+                                .why("undefined on this host: " + String.join(", ", names))
+                                .help("the task that sets it did not run on " + host.name()),
+                        watch);
+            case CallResolution.Invalid(Diagnostic diagnostic) -> failed(place, invalidTask(place, diagnostic), watch);
             case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
         };
     }
 
     private static Failure invalidTask(Event.TaskPlace place, Diagnostic diagnostic) {
         return Failure.of(Failure.Kind.REFUSED, place.title())
-                .why(
-                        diagnostic.title()
-                                + diagnostic.span().map(s -> " (" + s.at() + ")").orElse(""))
+                .why(diagnostic.title()
+                        + diagnostic.span().map(s -> " (" + s.at() + ")").orElse(""))
                 .help(String.join("; ", diagnostic.helps()));
     }
 
@@ -173,9 +163,8 @@ final class HostTaskRun {
             // Stopped between retries: if an attempt started a change and failed, the task has
             // failed. A task that
             // was only polling has not.
-            boolean started =
-                    context.changes().begun(host.name()).stream()
-                            .anyMatch(b -> b.place().equals(place));
+            boolean started = context.changes().begun(host.name()).stream()
+                    .anyMatch(b -> b.place().equals(place));
             if (lastFailure.isEmpty() || !started) {
                 throw stopped;
             }
@@ -193,10 +182,9 @@ final class HostTaskRun {
         CallResolution.Ready<?, ?> ready = first;
         for (int n = 1; ; n++) {
             AttemptResult done = attempt(place, ready);
-            lastFailure =
-                    done instanceof AttemptResult.Failed(Failure failure, boolean _)
-                            ? Optional.of(failure)
-                            : Optional.empty();
+            lastFailure = done instanceof AttemptResult.Failed(Failure failure, boolean _)
+                    ? Optional.of(failure)
+                    : Optional.empty();
             AttemptResult attempt = checkUntil(done, n, maxAttempts);
             switch (attempt) {
                 case AttemptResult.Succeeded success -> {
@@ -204,47 +192,33 @@ final class HostTaskRun {
                     return new HostResult.Succeeded();
                 }
                 case AttemptResult.Deferred _ -> {
-                    context.emit(
-                            new Event.Progress(
-                                    context.now(),
-                                    place,
-                                    "queued: the members of a cluster are interrupted one at a time"));
+                    context.emit(new Event.Progress(
+                            context.now(), place, "queued: the members of a cluster are interrupted one at a time"));
                     return new HostResult.Deferred();
                 }
                 case AttemptResult.Failed(Failure failure, boolean retry) -> {
                     if (!retry || n >= maxAttempts) {
                         return failed(place, failure, watch);
                     }
-                    context.emit(
-                            new Event.Progress(
-                                    context.now(),
-                                    place,
-                                    "attempt "
-                                            + n
-                                            + " of "
-                                            + maxAttempts
-                                            + ": "
-                                            + failure.getMessage()));
+                    context.emit(new Event.Progress(
+                            context.now(), place, "attempt " + n + " of " + maxAttempts + ": " + failure.getMessage()));
                 }
             }
             Duration delay = task.retry().map(RetrySettings::delay).orElse(Duration.ZERO);
-            boolean _ =
-                    context.stop()
-                            .interruptibly(() -> {
-                                context.time().pause(delay);
-                                return true;
-                            });
+            boolean _ = context.stop().interruptibly(() -> {
+                context.time().pause(delay);
+                return true;
+            });
             if (iteration.prepare(seen()) instanceof CallResolution.Ready<?, ?> retry) {
                 ready = retry.withoutFinished();
             }
         }
     }
 
-    private <A extends Record, S> AttemptResult attempt(
-            Event.TaskPlace place, CallResolution.Ready<A, S> ready) throws InterruptedException {
-        PlannedActs plannedActs =
-                PlannedActs.of(
-                        plan, number, host.name(), place.turn(), task.delegateTo().isPresent());
+    private <A extends Record, S> AttemptResult attempt(Event.TaskPlace place, CallResolution.Ready<A, S> ready)
+            throws InterruptedException {
+        PlannedActs plannedActs = PlannedActs.of(
+                plan, number, host.name(), place.turn(), task.delegateTo().isPresent());
         try (HostAliases.Hold _ = context.machines().take(ready.on())) {
             return new ModuleCallRun<>(
                             context,
@@ -252,7 +226,9 @@ final class HostTaskRun {
                             place,
                             ready,
                             plannedActs,
-                            task.register().filter(play.names().secrets()::contains).isPresent(),
+                            task.register()
+                                    .filter(play.names().secrets()::contains)
+                                    .isPresent(),
                             new PlayGuardTasks(context, partitions, play, place),
                             new TaskGuards(guards, interruptions, task, place))
                     .attempt();
@@ -271,54 +247,48 @@ final class HostTaskRun {
 
     /** Checks the task's {@code until} conditions after a successful attempt. */
     private AttemptResult checkUntil(AttemptResult attempt, int n, int maxAttempts) {
-        if (!(attempt instanceof AttemptResult.Succeeded success) || task.retry().isEmpty()) {
+        if (!(attempt instanceof AttemptResult.Succeeded success)
+                || task.retry().isEmpty()) {
             return attempt;
         }
         NameBindings names = evaluation().names();
-        NameBindings own = task.register().map(r -> names.with(r, success.result())).orElse(names);
+        NameBindings own =
+                task.register().map(r -> names.with(r, success.result())).orElse(names);
         for (var until : task.retry().get().until()) {
             NameBindings now =
-                    name ->
-                            Optional.ofNullable(success.facts().fields().get(name))
-                                    .<NameBindings.Bound>map(NameBindings.Known::new)
-                                    .orElseGet(() -> own.find(name));
+                    name -> Optional.ofNullable(success.facts().fields().get(name))
+                            .<NameBindings.Bound>map(NameBindings.Known::new)
+                            .orElseGet(() -> own.find(name));
             EvaluationResult outcome = until.evaluate(now);
-            if (!(outcome instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)))
-                    || !truth) {
+            if (!(outcome instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _))) || !truth) {
                 success.begun().ifPresent(StartedChange::markFailed);
-                String seen =
-                        outcome instanceof EvaluationResult.Failed(Diagnostic diagnostic)
-                                ? diagnostic.title()
-                                : ValueText.line(
-                                        ConditionEvaluator.referencedValues(
-                                                until, now, context.settings().secrets()));
+                String seen = outcome instanceof EvaluationResult.Failed(Diagnostic diagnostic)
+                        ? diagnostic.title()
+                        : ValueText.line(ConditionEvaluator.referencedValues(
+                                until, now, context.settings().secrets()));
                 boolean last = n >= maxAttempts;
                 String times = "tried " + n + (n == 1 ? " time" : " times");
                 return new AttemptResult.Failed(
                         Failure.of(
                                         Failure.Kind.FAILED,
-                                        (last ? "condition never met: " : "condition not met yet: ")
-                                                + until.text())
+                                        (last ? "condition never met: " : "condition not met yet: ") + until.text())
                                 .why(!last ? seen : seen.isEmpty() ? times : times + ": " + seen)
-                                .help(
-                                        "if it only needs more time, raise `retries` ("
-                                                + (maxAttempts - 1)
-                                                + ") or `delay`"),
+                                .help("if it only needs more time, raise `retries` ("
+                                        + (maxAttempts - 1)
+                                        + ") or `delay`"),
                         true);
             }
         }
         return attempt;
     }
 
-    private void well(
-            Event.TaskPlace place, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
+    private void well(Event.TaskPlace place, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
         maskIfSecret(task.register(), success.result());
         success.facts().fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
         results.add(success.result());
         facts.putAll(success.facts().fields());
         success.message().ifPresent(m -> message(place, m));
-        context.emit(
-                new Event.ResultKnown(context.now(), place, success.result(), success.facts()));
+        context.emit(new Event.ResultKnown(context.now(), place, success.result(), success.facts()));
         end(place, success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME, "", watch);
     }
 
@@ -333,15 +303,14 @@ final class HostTaskRun {
     }
 
     private void message(Event.TaskPlace place, Module.Message message) {
-        String text =
-                switch (message.value()) {
-                    case Value.Scalar scalar -> context.settings().secrets().mask(scalar.written());
-                    case Value.Secret _ -> Value.Secret.MASK;
-                    default ->
-                            new ValueJson(context.settings().secrets())
-                                    .write(plain(message.value()))
-                                    .toPrettyString();
-                };
+        String text = switch (message.value()) {
+            case Value.Scalar scalar -> context.settings().secrets().mask(scalar.written());
+            case Value.Secret _ -> Value.Secret.MASK;
+            default ->
+                new ValueJson(context.settings().secrets())
+                        .write(plain(message.value()))
+                        .toPrettyString();
+        };
         context.emit(new Event.Message(context.now(), place, text, message.verbosity()));
     }
 
@@ -349,20 +318,16 @@ final class HostTaskRun {
      * Converts a value to plain JSON types, so that it is printed without the journal's type tags.
      */
     private static Value plain(Value value) {
-        return UntypedDecoder.map(
-                value,
-                leaf ->
-                        switch (leaf) {
-                            case Value.Int(long number, String _) -> new Value.Int(number);
-                            case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
-                            case Value.Scalar scalar -> new Value.Text(scalar.written());
-                            case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
-                            default -> leaf;
-                        });
+        return UntypedDecoder.map(value, leaf -> switch (leaf) {
+            case Value.Int(long number, String _) -> new Value.Int(number);
+            case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
+            case Value.Scalar scalar -> new Value.Text(scalar.written());
+            case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
+            default -> leaf;
+        });
     }
 
-    private void end(
-            Event.TaskPlace place, Event.TaskEnd end, String note, TimeSource.Stopwatch watch) {
+    private void end(Event.TaskPlace place, Event.TaskEnd end, String note, TimeSource.Stopwatch watch) {
         context.emit(new Event.TaskEnded(context.now(), place, end, note, watch.elapsed()));
     }
 

@@ -33,22 +33,18 @@ final class LeaderLastOrder {
     }
 
     /** Adjusts the strategy's order; hosts that its {@code last} selects stay behind all others. */
-    List<String> apply(StrategyHostSorter.Decided decided, int batchSize)
-            throws InterruptedException {
+    List<String> apply(StrategyHostSorter.Decided decided, int batchSize) throws InterruptedException {
         if (planned.isEmpty()) {
             return decided.hosts();
         }
         List<String> order = new ArrayList<>();
         for (List<String> tier : decided.tiers()) {
             List<String> leaders = new ArrayList<>();
-            for (String host :
-                    tier.stream()
-                            .sorted(Comparator.comparing(other -> !planned.startsFirst(other)))
-                            .toList()) {
+            for (String host : tier.stream()
+                    .sorted(Comparator.comparing(other -> !planned.startsFirst(other)))
+                    .toList()) {
                 boolean postpone =
-                        order.size() < batchSize
-                                && planned.hasPeerIn(tier, host)
-                                && guards.anyLeads(membersOn(host));
+                        order.size() < batchSize && planned.hasPeerIn(tier, host) && guards.anyLeads(membersOn(host));
                 (postpone ? leaders : order).add(host);
             }
             order.addAll(leaders);
@@ -58,21 +54,16 @@ final class LeaderLastOrder {
 
     private List<AffectedMember> membersOn(String host) throws InterruptedException {
         if (!members.containsKey(host)) {
-            RunAs rights =
-                    guards.context()
-                            .calls()
-                            .privilegedRights(guards.play(), guards.context().host(host));
+            RunAs rights = guards.context()
+                    .calls()
+                    .privilegedRights(guards.play(), guards.context().host(host));
             try {
                 members.put(
                         host,
                         guards.context()
                                 .stop()
-                                .interruptibly(() ->
-                                        guards.finder()
-                                                .allOn(
-                                                        guards.host(
-                                                                guards.placeOf(host), host, rights),
-                                                        rights)));
+                                .interruptibly(() -> guards.finder()
+                                        .allOn(guards.host(guards.placeOf(host), host, rights), rights)));
             } catch (Failure unknown) {
                 // The order is only a preference: the guard still transfers leadership.
                 members.put(host, List.of());

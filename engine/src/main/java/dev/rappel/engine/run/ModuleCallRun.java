@@ -81,14 +81,8 @@ final class ModuleCallRun<A extends Record, S> {
                                     context.changes().done(ready.on()).stream()
                                             .flatMap(change -> change.acts().stream())
                                             .toList(),
-                                    done ->
-                                            retryOnce(() ->
-                                                    context.stop()
-                                                            .interruptibly(() ->
-                                                                    HostObserver.at(
-                                                                            this::host,
-                                                                            module.observe(
-                                                                                    done)))));
+                                    done -> retryOnce(() -> context.stop()
+                                            .interruptibly(() -> HostObserver.at(this::host, module.observe(done)))));
             if (recalled.isPresent()) {
                 call = recalled.get().ready().call();
                 return succeeded(recalled.get().state());
@@ -106,11 +100,11 @@ final class ModuleCallRun<A extends Record, S> {
                 yield succeeded(state);
             }
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
-                    new AttemptResult.Failed(
-                            Failure.of(Failure.Kind.REFUSED, ready.title()).why(why).help(help),
-                            lifted != Change.Lifted.NEVER);
-            case Change.Some<S> some when mayConflict(some.acts()) ->
-                    attemptUnderLock(some.acts().getFirst());
+                new AttemptResult.Failed(
+                        Failure.of(Failure.Kind.REFUSED, ready.title()).why(why).help(help),
+                        lifted != Change.Lifted.NEVER);
+            case Change.Some<S> some
+            when mayConflict(some.acts()) -> attemptUnderLock(some.acts().getFirst());
             case Change.Some<S> some -> {
                 try (guardCheck) {
                     yield change(state, some);
@@ -160,8 +154,7 @@ final class ModuleCallRun<A extends Record, S> {
      * Retries an observation once if the host is unreachable, as the connection may have just
      * broken.
      */
-    private static <S> S retryOnce(StopRequest.Wait<S, Failure> observation)
-            throws Failure, InterruptedException {
+    private static <S> S retryOnce(StopRequest.Wait<S, Failure> observation) throws Failure, InterruptedException {
         try {
             return observation.end();
         } catch (Failure failure) {
@@ -173,11 +166,11 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private AttemptResult succeeded(S state) {
-        SequencedMap<String, Value> names = new LinkedHashMap<>(module.facts(state).fields());
+        SequencedMap<String, Value> names =
+                new LinkedHashMap<>(module.facts(state).fields());
         names.putAll(module.variables(state, call).fields());
         return new AttemptResult.Succeeded(
-                RegisteredResultBuilder.of(
-                        module.result(state, call), changed || ready.changedEarlier()),
+                RegisteredResultBuilder.of(module.result(state, call), changed || ready.changedEarlier()),
                 changed,
                 new Value.MapValue(names),
                 module.message(state, call),
@@ -185,11 +178,12 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private AttemptResult change(S before, Change.Some<S> some) throws InterruptedException {
-        List<Act> unapproved =
-                plannedActs.unapproved(some.acts(), ready.on(), context.changes().done(ready.on()));
+        List<Act> unapproved = plannedActs.unapproved(
+                some.acts(), ready.on(), context.changes().done(ready.on()));
         if (!unapproved.isEmpty()) {
             return new AttemptResult.Failed(
-                    plannedActs.refusal(ready.title(), unapproved, context.state().isChanged()),
+                    plannedActs.refusal(
+                            ready.title(), unapproved, context.state().isChanged()),
                     false);
         }
         try {
@@ -200,18 +194,16 @@ final class ModuleCallRun<A extends Record, S> {
             return failed(failure);
         }
         Undo undo = module.undo(before, call, some);
-        StartedChange inProgress =
-                new StartedChange(services, ready, undo, earlier -> differs(some.acts(), earlier));
+        StartedChange inProgress = new StartedChange(services, ready, undo, earlier -> differs(some.acts(), earlier));
         startedChange = Optional.of(inProgress);
-        context.emit(
-                new Event.ChangeStarted(
-                        context.now(),
-                        place,
-                        ready.on(),
-                        module.spec().name(),
-                        ready.rights().user(),
-                        some.acts(),
-                        undo));
+        context.emit(new Event.ChangeStarted(
+                context.now(),
+                place,
+                ready.on(),
+                module.spec().name(),
+                ready.rights().user(),
+                some.acts(),
+                undo));
         for (int i = 0; i < some.acts().size(); i++) {
             context.stop().check();
             Optional<AttemptResult> failed = act(i, some.acts(), inProgress);
@@ -238,8 +230,7 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     /** Returns how the host differs from its state before these acts; empty if it was restored. */
-    private Optional<String> differs(List<Act> planned, List<Act> earlier)
-            throws Failure, InterruptedException {
+    private Optional<String> differs(List<Act> planned, List<Act> earlier) throws Failure, InterruptedException {
         S seen = HostObserver.at(this::host, module.observe(ready.call()));
         // Earlier changes are rolled back too, but these acts were planned with them in place.
         S then = module.predict(seen, ready.call(), earlier);
@@ -247,19 +238,14 @@ final class ModuleCallRun<A extends Record, S> {
             case Change.None<S>() -> Optional.of("the task's change is still in place");
             // The results of earlier tasks were rolled back with their changes.
             case Change.Blocked<S>(String why, String _, var lifted) ->
-                    lifted != Change.Lifted.NEVER && !earlier.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(why);
+                lifted != Change.Lifted.NEVER && !earlier.isEmpty() ? Optional.empty() : Optional.of(why);
             case Change.Some<S>(List<Act> fresh, S _, var _) ->
-                    fresh.size() == planned.size()
-                                    && planned.stream()
-                                            .allMatch(
-                                                    p -> fresh.stream().anyMatch(f -> isSame(p, f)))
-                            ? Optional.empty()
-                            : Optional.of(
-                                    "the task would now make different changes: "
-                                            + String.join(
-                                                    "; ", fresh.stream().map(Act::line).toList()));
+                fresh.size() == planned.size()
+                                && planned.stream().allMatch(p -> fresh.stream().anyMatch(f -> isSame(p, f)))
+                        ? Optional.empty()
+                        : Optional.of("the task would now make different changes: "
+                                + String.join(
+                                        "; ", fresh.stream().map(Act::line).toList()));
         };
     }
 
@@ -282,11 +268,7 @@ final class ModuleCallRun<A extends Record, S> {
             TaskHostAccess host = host();
             if (act.disrupts()) {
                 Optional<AttemptResult> denied =
-                        guarded(
-                                host.interrupting(guardCheck.membersOf(act)),
-                                number,
-                                act,
-                                inProgress);
+                        guarded(host.interrupting(guardCheck.membersOf(act)), number, act, inProgress);
                 if (denied.isPresent()) {
                     return denied;
                 }
@@ -307,20 +289,18 @@ final class ModuleCallRun<A extends Record, S> {
             }
         }
         changed |= changes;
-        boolean last =
-                changes
-                        && acts.stream()
-                                .skip(number + 1L)
-                                .noneMatch(later -> later.kind().changes());
-        Event ended =
-                new Event.ActEnded(
-                        context.now(),
-                        place,
-                        number,
-                        act,
-                        false,
-                        watch.elapsed(),
-                        last ? Optional.of(receipt()) : Optional.empty());
+        boolean last = changes
+                && acts.stream()
+                        .skip(number + 1L)
+                        .noneMatch(later -> later.kind().changes());
+        Event ended = new Event.ActEnded(
+                context.now(),
+                place,
+                number,
+                act,
+                false,
+                watch.elapsed(),
+                last ? Optional.of(receipt()) : Optional.empty());
         if (!changes) {
             context.emit(ended);
             return Optional.empty();
@@ -348,18 +328,16 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     /** Performs a disruptive act while the guard's verdict is valid; returns empty on success. */
-    private Optional<AttemptResult> guarded(
-            TaskHostAccess host, int number, Act act, StartedChange inProgress)
+    private Optional<AttemptResult> guarded(TaskHostAccess host, int number, Act act, StartedChange inProgress)
             throws Failure, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, attempt, act.steps());
-            Optional<AttemptResult> denied =
-                    guardCheck.check(
-                            number,
-                            act,
-                            inProgress,
-                            () -> retryOnce(() -> guardVerdict(act)),
-                            remedy -> module.act(host(), call, remedy));
+            Optional<AttemptResult> denied = guardCheck.check(
+                    number,
+                    act,
+                    inProgress,
+                    () -> retryOnce(() -> guardVerdict(act)),
+                    remedy -> module.act(host(), call, remedy));
             if (denied.isPresent()) {
                 return denied;
             }
@@ -373,8 +351,7 @@ final class ModuleCallRun<A extends Record, S> {
                 }
                 refused(number, act, inProgress);
                 if (attempt == GuardVerdictExpiry.MAX_ATTEMPTS) {
-                    return Optional.of(
-                            new AttemptResult.Failed(expiry.tooSlow(ready.title()), false));
+                    return Optional.of(new AttemptResult.Failed(expiry.tooSlow(ready.title()), false));
                 }
                 host.reportProgress(expiry.retryMessage());
             }
@@ -400,8 +377,7 @@ final class ModuleCallRun<A extends Record, S> {
 
     private static AttemptResult failed(Failure failure) {
         return new AttemptResult.Failed(
-                failure,
-                failure.kind() == Failure.Kind.FAILED || failure.kind() == Failure.Kind.REFUSED);
+                failure, failure.kind() == Failure.Kind.FAILED || failure.kind() == Failure.Kind.REFUSED);
     }
 
     /**
@@ -409,8 +385,7 @@ final class ModuleCallRun<A extends Record, S> {
      *
      * @return empty if it did
      */
-    private Optional<Failure> afterLoss(Failure loss, StartedChange inProgress)
-            throws InterruptedException {
+    private Optional<Failure> afterLoss(Failure loss, StartedChange inProgress) throws InterruptedException {
         ConnectionLoss connectionLoss = new ConnectionLoss(ready.title(), ready.on(), loss);
         new Reconnector(context, place, ready.on()).markLost(loss);
         try {
@@ -448,14 +423,13 @@ final class ModuleCallRun<A extends Record, S> {
             }
             if (!reported) {
                 reported = true;
-                context.emit(
-                        new Event.Progress(
-                                context.now(),
-                                place,
-                                ready.on()
-                                        + " is back; waiting up to "
-                                        + DurationText.print(given)
-                                        + " for running commands to finish"));
+                context.emit(new Event.Progress(
+                        context.now(),
+                        place,
+                        ready.on()
+                                + " is back; waiting up to "
+                                + DurationText.print(given)
+                                + " for running commands to finish"));
             }
             context.time().pause(POLL_INTERVAL);
         }
@@ -483,9 +457,9 @@ final class ModuleCallRun<A extends Record, S> {
                 yield succeeded(after);
             }
             case Change.Some<S> some ->
-                    notConverged(
-                            "the change did not persist; still to do: " + lines(some.acts()),
-                            "check whether another tool (configuration management, a timer) reverts it");
+                notConverged(
+                        "the change did not persist; still to do: " + lines(some.acts()),
+                        "check whether another tool (configuration management, a timer) reverts it");
             case Change.Blocked<S>(String why, String help, var _) -> notConverged(why, help);
         };
     }
@@ -495,8 +469,7 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private Optional<StartedChange.Started> started(S after) {
-        return module.process(after, call)
-                .map(name -> new StartedChange.Started(name, this::running));
+        return module.process(after, call).map(name -> new StartedChange.Started(name, this::running));
     }
 
     private StartedChange.Running running() throws Failure, InterruptedException {
@@ -504,16 +477,15 @@ final class ModuleCallRun<A extends Record, S> {
         return new StartedChange.Running(
                 module.process(now, call),
                 module.diff(now, call) instanceof Change.Blocked<S>(String why, String help, var _)
-                        ? Optional.of(
-                                Failure.of(Failure.Kind.FAILED, place.title()).why(why).help(help))
+                        ? Optional.of(Failure.of(Failure.Kind.FAILED, place.title())
+                                .why(why)
+                                .help(help))
                         : Optional.empty());
     }
 
     private AttemptResult notConverged(String why, String help) {
         return new AttemptResult.Failed(
-                Failure.of(
-                                Failure.Kind.FAILED,
-                                ready.title() + " ran, but the host is not in the desired state")
+                Failure.of(Failure.Kind.FAILED, ready.title() + " ran, but the host is not in the desired state")
                         .why(why)
                         .help(help),
                 true);

@@ -48,23 +48,22 @@ public final class PlanRunner {
         // Flush pending events first, so that a prompt appears below them.
         Prompter prompt = settings.prompt().beforeEachPrompt(log::flush);
         HostAliases machines = new HostAliases(hosts);
-        this.context =
-                new RunContext(
-                        settings.with(prompt),
-                        inventory,
-                        calls,
-                        hosts,
-                        new LearnedValues(),
-                        new StrategyHostSorter(inventory),
-                        new Parallel(settings.forks()),
-                        log,
-                        new StopRequest(),
-                        new BackgroundTasks(settings.time(), log::emit),
-                        new SharedPrompts(prompt),
-                        new DisruptionMutex(),
-                        new DelegatedTaskLocks(),
-                        machines,
-                        new StartedChanges(machines));
+        this.context = new RunContext(
+                settings.with(prompt),
+                inventory,
+                calls,
+                hosts,
+                new LearnedValues(),
+                new StrategyHostSorter(inventory),
+                new Parallel(settings.forks()),
+                log,
+                new StopRequest(),
+                new BackgroundTasks(settings.time(), log::emit),
+                new SharedPrompts(prompt),
+                new DisruptionMutex(),
+                new DelegatedTaskLocks(),
+                machines,
+                new StartedChanges(machines));
     }
 
     /**
@@ -75,15 +74,13 @@ public final class PlanRunner {
     public Event.RunEnded run(Plan plan, List<Playbook> playbooks) {
         CompletableFuture<Event.RunEnded> end = new CompletableFuture<>();
         // Run on a separate thread, so that an interrupt never lands in the middle of an act.
-        Thread.ofVirtual()
-                .name("run")
-                .start(() -> {
-                    try {
-                        end.complete(execute(plan, playbooks));
-                    } catch (Throwable e) {
-                        end.completeExceptionally(e);
-                    }
-                });
+        Thread.ofVirtual().name("run").start(() -> {
+            try {
+                end.complete(execute(plan, playbooks));
+            } catch (Throwable e) {
+                end.completeExceptionally(e);
+            }
+        });
         boolean interrupted = false;
         try {
             while (true) {
@@ -131,36 +128,33 @@ public final class PlanRunner {
         TimeSource.Stopwatch watch = context.time().stopwatch();
         List<Play> plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         hosts(plan).forEach(context.changes()::open);
-        context.emit(
-                new Event.RunStarted(
-                        context.now(),
-                        context.settings().run(),
-                        plan,
-                        context.log().journal().file().toString(),
-                        context.settings().holder(),
-                        ProcessHandle.current().pid()));
+        context.emit(new Event.RunStarted(
+                context.now(),
+                context.settings().run(),
+                plan,
+                context.log().journal().file().toString(),
+                context.settings().holder(),
+                ProcessHandle.current().pid()));
         Optional<Failure> failure;
         try {
             failure = runAndCleanUp(plan, playbooks, plays);
         } finally {
             context.background().end();
         }
-        Event.RunEnded ended =
-                new Event.RunEnded(
-                        context.now(),
-                        context.settings().run(),
-                        context.state().hosts(),
-                        failure,
-                        failure.map(f -> nextCommands(plan, f)).orElse(List.of()),
-                        watch.elapsed());
+        Event.RunEnded ended = new Event.RunEnded(
+                context.now(),
+                context.settings().run(),
+                context.state().hosts(),
+                failure,
+                failure.map(f -> nextCommands(plan, f)).orElse(List.of()),
+                watch.elapsed());
         context.emit(ended);
         return ended;
     }
 
     private List<NextCommand> nextCommands(Plan plan, Failure failure) {
         NextCommands commands = new NextCommands(plan, context.settings().secrets());
-        boolean refused =
-                failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
+        boolean refused = failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
         return refused && !context.state().isChanged()
                 ? List.of(commands.plan())
                 : commands.afterStop(context.settings().run(), context.state());
@@ -172,8 +166,7 @@ public final class PlanRunner {
 
     /** The hosts of the plan, and those that tasks are delegated to. */
     private List<String> hosts(Plan plan, List<Playbook> playbooks) {
-        DelegatedHosts delegates =
-                DelegatedHosts.of(playbooks, context.inventory(), new DiagnosticCollector());
+        DelegatedHosts delegates = DelegatedHosts.of(playbooks, context.inventory(), new DiagnosticCollector());
         return Stream.concat(hosts(plan).stream(), delegates.hosts().sequencedKeySet().stream())
                 .distinct()
                 .toList();
@@ -211,8 +204,7 @@ public final class PlanRunner {
                 String.join("\n", help.stream().filter(line -> !line.isEmpty()).toList()));
     }
 
-    private Optional<Failure> runPlays(
-            Plan plan, List<Playbook> playbooks, List<Play> plays, List<Play> startedPlays) {
+    private Optional<Failure> runPlays(Plan plan, List<Playbook> playbooks, List<Play> plays, List<Play> startedPlays) {
         try {
             check(plan, plays);
             lock(hosts(plan, playbooks));
@@ -252,10 +244,7 @@ public final class PlanRunner {
                         partly.isEmpty()
                                 ? "no host is partially changed"
                                 : "partially changed: " + String.join(", ", partly))
-                .help(
-                        done.isEmpty()
-                                ? ""
-                                : "applied and not rolled back:\n  " + String.join("\n  ", done));
+                .help(done.isEmpty() ? "" : "applied and not rolled back:\n  " + String.join("\n  ", done));
     }
 
     private void check(Plan plan, List<Play> plays) throws Failure {
@@ -283,14 +272,9 @@ public final class PlanRunner {
         for (PlayPlan play : plan.plays()) {
             for (TaskPlan task : play.tasks()) {
                 if (task.asks()) {
-                    throw Failure.of(
-                                    Failure.Kind.REFUSED,
-                                    "task `" + task.title() + "` prompts for input")
+                    throw Failure.of(Failure.Kind.REFUSED, "task `" + task.title() + "` prompts for input")
                             .why(why)
-                            .help(
-                                    "run it in a terminal, or give the task at "
-                                            + task.where()
-                                            + " a duration");
+                            .help("run it in a terminal, or give the task at " + task.where() + " a duration");
                 }
             }
         }
@@ -334,11 +318,10 @@ public final class PlanRunner {
 
     private HostResult end(String host, SetupStep step) {
         try {
-            return context.stop()
-                    .interruptibly(() -> {
-                        step.on(host);
-                        return new HostResult.Succeeded();
-                    });
+            return context.stop().interruptibly(() -> {
+                step.on(host);
+                return new HostResult.Succeeded();
+            });
         } catch (Failure failure) {
             return new HostResult.Failed(host, failure);
         } catch (InterruptedException stopped) {

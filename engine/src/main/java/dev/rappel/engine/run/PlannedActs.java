@@ -41,12 +41,7 @@ final class PlannedActs {
     private final List<PlannedOutcome> outcomes;
     private final boolean shared;
 
-    private PlannedActs(
-            PlayPlan play,
-            TaskPlan task,
-            String host,
-            List<PlannedOutcome> outcomes,
-            boolean shared) {
+    private PlannedActs(PlayPlan play, TaskPlan task, String host, List<PlannedOutcome> outcomes, boolean shared) {
         this.play = play;
         this.task = task;
         this.host = host;
@@ -54,21 +49,22 @@ final class PlannedActs {
         this.shared = shared;
     }
 
-    static PlannedActs of(
-            PlayPlan play, int number, String host, int iteration, boolean delegated) {
+    static PlannedActs of(PlayPlan play, int number, String host, int iteration, boolean delegated) {
         TaskPlan task = play.tasks().get(number);
         List<PlannedOutcome> outcomes = new ArrayList<>();
         if (task.on(host).isPresent()) {
             outcomes.addAll(turn(task.turns(host), iteration));
             turn(RoleApproval.ofLastHost(play, task), iteration).stream()
-                    .filter(outcome -> outcome.changes() && !host.equals(play.hosts().getLast()))
+                    .filter(outcome ->
+                            outcome.changes() && !host.equals(play.hosts().getLast()))
                     .forEach(outcomes::add);
         } else {
             // A run_once task runs on the first host of its batch, which may differ from the
             // plan's.
             task.outlooks().forEach(outlook -> outcomes.addAll(turn(outlook.turns(), iteration)));
         }
-        return new PlannedActs(play, task, host, outcomes, delegated && task.outlooks().size() > 1);
+        return new PlannedActs(
+                play, task, host, outcomes, delegated && task.outlooks().size() > 1);
     }
 
     /** A loop whose list was unknown at plan time has one outcome for all iterations. */
@@ -97,18 +93,16 @@ final class PlannedActs {
                 || done.stream().anyMatch(change -> !change.on().equals(on))) {
             return List.of();
         }
-        List<ActSignature> unused =
-                planned().map(ActSignature::of).collect(Collectors.toCollection(ArrayList::new));
+        List<ActSignature> unused = planned().map(ActSignature::of).collect(Collectors.toCollection(ArrayList::new));
         List<Act> unapproved = new ArrayList<>();
         for (Act act : needed) {
-            boolean approved =
-                    !act.kind().changes()
-                            || unused.remove(ActSignature.of(act))
-                            || RoleApproval.covers(play, task, host, act)
-                            || isPlannedAsCheck(act)
-                            || isVariantOfPlanned(act, done)
-                            || followsFromKnownLater(act, done)
-                            || followsFromUnpredictable(act, done);
+            boolean approved = !act.kind().changes()
+                    || unused.remove(ActSignature.of(act))
+                    || RoleApproval.covers(play, task, host, act)
+                    || isPlannedAsCheck(act)
+                    || isVariantOfPlanned(act, done)
+                    || followsFromKnownLater(act, done)
+                    || followsFromUnpredictable(act, done);
             if (!approved) {
                 unapproved.add(act);
             }
@@ -133,32 +127,26 @@ final class PlannedActs {
     private boolean isPlannedAsCheck(Act act) {
         return !act.steps().isEmpty()
                 && outcomes.stream()
-                        .anyMatch(outcome ->
-                                outcome instanceof PlannedOutcome.Acts planned
-                                        && planned.acts().stream()
-                                                .anyMatch(check ->
-                                                        !check.kind().changes()
-                                                                && check.steps()
-                                                                        .equals(act.steps())));
+                        .anyMatch(outcome -> outcome instanceof PlannedOutcome.Acts planned
+                                && planned.acts().stream()
+                                        .anyMatch(check -> !check.kind().changes()
+                                                && check.steps().equals(act.steps())));
     }
 
     private boolean isVariantOfPlanned(Act act, List<StartedChange> done) {
-        boolean ownSubject =
-                done.stream()
-                        .filter(this::isInThisPlay)
-                        .flatMap(change -> change.acts().stream())
-                        .anyMatch(earlier -> earlier.subject().equals(act.subject()));
+        boolean ownSubject = done.stream()
+                .filter(this::isInThisPlay)
+                .flatMap(change -> change.acts().stream())
+                .anyMatch(earlier -> earlier.subject().equals(act.subject()));
         // When several hosts delegate to one, the remaining work depends on which ran first.
         if (shared && ownSubject) {
             return plannedOnAnyHost().anyMatch(planned -> planned.subject().equals(act.subject()));
         }
         return planned()
                 .filter(planned -> planned.subject().equals(act.subject()))
-                .anyMatch(planned ->
-                        planned.kind() == act.kind()
-                                ? ownSubject
-                                        || planned.effects().contains(Approval.CONTENT_KNOWN_LATER)
-                                : isStartOrRestart(planned, act));
+                .anyMatch(planned -> planned.kind() == act.kind()
+                        ? ownSubject || planned.effects().contains(Approval.CONTENT_KNOWN_LATER)
+                        : isStartOrRestart(planned, act));
     }
 
     /** A service in a crash loop needs a start at one moment and a restart at the next. */
@@ -179,10 +167,7 @@ final class PlannedActs {
                         .filter(this::isInThisPlay)
                         .map(StartedChange::place)
                         .flatMap(place ->
-                                turn(
-                                        play.tasks().get(place.task()).turns(place.host()),
-                                        place.turn())
-                                        .stream())
+                                turn(play.tasks().get(place.task()).turns(place.host()), place.turn()).stream())
                         .anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
@@ -213,8 +198,7 @@ final class PlannedActs {
     /** Whether it replaces the content of an existing file. */
     static boolean overwrites(Act act) {
         return act.kind() == Act.Kind.CHANGE
-                && (act.difference().isPresent()
-                        || act.steps().stream().anyMatch(Step.Put.class::isInstance));
+                && (act.difference().isPresent() || act.steps().stream().anyMatch(Step.Put.class::isInstance));
     }
 
     private static boolean controlsService(Act act) {
@@ -234,27 +218,26 @@ final class PlannedActs {
         return Failure.of(
                         changed ? Failure.Kind.FAILED : Failure.Kind.STALE,
                         title + " would do something that is not in the plan")
-                .why(
-                        unapproved.stream()
-                                .map(act ->
-                                        counterpart(act).isPresent()
-                                                ? act.subject()
-                                                        + " has changed since the plan was made"
-                                                : act.line())
-                                .collect(Collectors.joining("; ")))
-                .evidence(
-                        unapproved.stream()
-                                .flatMap(act -> drift(act).stream())
-                                .limit(MAX_DIFF_LINES)
-                                .toList())
+                .why(unapproved.stream()
+                        .map(act -> counterpart(act).isPresent()
+                                ? act.subject() + " has changed since the plan was made"
+                                : act.line())
+                        .collect(Collectors.joining("; ")))
+                .evidence(unapproved.stream()
+                        .flatMap(act -> drift(act).stream())
+                        .limit(MAX_DIFF_LINES)
+                        .toList())
                 .help(
                         changed
-                                ? "check what has changed on the host; `rappel resume` shows what is left to do and asks again"
+                                ? "check what has changed on the host; `rappel resume` shows what is left to do and"
+                                        + " asks again"
                                 : "plan again and review the differences");
     }
 
     private Optional<Act> counterpart(Act act) {
-        return planned().filter(planned -> planned.subject().equals(act.subject())).findFirst();
+        return planned()
+                .filter(planned -> planned.subject().equals(act.subject()))
+                .findFirst();
     }
 
     /** Returns the diff between the file at plan time and now; empty for secrets. */
@@ -263,18 +246,15 @@ final class PlannedActs {
             return List.of();
         }
         Act.Difference now = act.difference().get();
-        Value seen =
-                counterpart(act)
-                        .flatMap(Act::difference)
-                        .map(Act.Difference::before)
-                        .orElse(now.after());
+        Value seen = counterpart(act)
+                .flatMap(Act::difference)
+                .map(Act.Difference::before)
+                .orElse(now.after());
         if (seen instanceof Value.Text(String before)
                 && now.before() instanceof Value.Text(String after)
                 && !before.equals(after)) {
             return Stream.concat(
-                            Stream.of(
-                                    "--- " + act.subject() + " as planned",
-                                    "+++ " + act.subject() + " now"),
+                            Stream.of("--- " + act.subject() + " as planned", "+++ " + act.subject() + " now"),
                             UnifiedDiff.of(before, after).stream())
                     .toList();
         }

@@ -31,19 +31,15 @@ final class PlannedInterruptions {
         for (GuardedCluster cluster : plan.clusters()) {
             cluster.hosts()
                     .forEach(host ->
-                            peers.computeIfAbsent(host, _ -> new HashSet<>())
-                                    .addAll(cluster.hosts()));
+                            peers.computeIfAbsent(host, _ -> new HashSet<>()).addAll(cluster.hosts()));
             cluster.leader().ifPresent(leaders::add);
         }
         for (TaskPlan planned : plan.tasks()) {
             Task task = play.tasks().get(planned.number());
-            List<String> later =
-                    planned.outlooks().stream()
-                            .filter(outlook ->
-                                    outlook.turns().stream()
-                                            .anyMatch(PlannedOutcome.Later.class::isInstance))
-                            .map(TaskPlan.HostOutlook::host)
-                            .toList();
+            List<String> later = planned.outlooks().stream()
+                    .filter(outlook -> outlook.turns().stream().anyMatch(PlannedOutcome.Later.class::isInstance))
+                    .map(TaskPlan.HostOutlook::host)
+                    .toList();
             if (!later.isEmpty()
                     && modules.module(task.module()).mayDisrupt(task.arguments().keySet())) {
                 undecided.addAll(later);
@@ -68,8 +64,7 @@ final class PlannedInterruptions {
     boolean hasPeerIn(List<String> hosts, String host) {
         Set<String> candidates = peers.getOrDefault(host, undecided);
         return candidates.contains(host)
-                && hosts.stream()
-                        .anyMatch(other -> !other.equals(host) && candidates.contains(other));
+                && hosts.stream().anyMatch(other -> !other.equals(host) && candidates.contains(other));
     }
 
     /** Whether a host is one of {@link PlayPlan#startsFirst}. */

@@ -57,25 +57,21 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         for (CallResolver.Iteration iteration :
                 context.calls().iterations(play, task, host, context.values().bindings(host.name()))) {
             CallResolution resolution = iteration.prepare(context.values().bindings(host.name()));
-            Optional<String> why =
-                    switch (resolution) {
-                        case CallResolution.Skipped _ -> Optional.empty();
-                        case CallResolution.Later(var names) ->
-                                Optional.of("undefined on this host: " + String.join(", ", names));
-                        case CallResolution.Invalid(var diagnostic) ->
-                                Optional.of(diagnostic.title());
-                        case CallResolution.Ready<?, ?> ready -> check(ready, task, evidence);
-                    };
+            Optional<String> why = switch (resolution) {
+                case CallResolution.Skipped _ -> Optional.empty();
+                case CallResolution.Later(var names) ->
+                    Optional.of("undefined on this host: " + String.join(", ", names));
+                case CallResolution.Invalid(var diagnostic) -> Optional.of(diagnostic.title());
+                case CallResolution.Ready<?, ?> ready -> check(ready, task, evidence);
+            };
             if (why.isPresent()) {
-                String title =
-                        resolution instanceof CallResolution.Ready<?, ?> ready
-                                ? ready.title()
-                                : task.module().name();
-                return Optional.of(
-                        new GuardVerdict.Denied(
-                                "the play's guard \"" + title + "\" fails: " + why.get(),
-                                "wait until it succeeds",
-                                new Value.MapValue(evidence)));
+                String title = resolution instanceof CallResolution.Ready<?, ?> ready
+                        ? ready.title()
+                        : task.module().name();
+                return Optional.of(new GuardVerdict.Denied(
+                        "the play's guard \"" + title + "\" fails: " + why.get(),
+                        "wait until it succeeds",
+                        new Value.MapValue(evidence)));
             }
         }
         return Optional.empty();
@@ -89,12 +85,9 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         ModuleCall<A> call = ready.call();
         S state;
         try {
-            state =
-                    HostObserver.at(
-                            () ->
-                                    TaskHostAccess.hosts(
-                                            context, parts, place, ready.on(), ready.rights()),
-                            module.observe(call));
+            state = HostObserver.at(
+                    () -> TaskHostAccess.hosts(context, parts, place, ready.on(), ready.rights()),
+                    module.observe(call));
         } catch (Failure failure) {
             // An unreachable delegate denies the interruption instead of failing this host.
             if (failure.kind() == Failure.Kind.UNREACHABLE && ready.on().equals(place.host())) {
@@ -105,11 +98,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         return switch (module.diff(state, call)) {
             case Change.Blocked<S>(String why, String _, var _) -> Optional.of(why);
             case Change.Some<S> some ->
-                    Optional.of(
-                            "expected: "
-                                    + some.acts().stream()
-                                            .map(Act::line)
-                                            .collect(Collectors.joining("; ")));
+                Optional.of("expected: " + some.acts().stream().map(Act::line).collect(Collectors.joining("; ")));
             case Change.None<S> _ -> {
                 Value.MapValue result = RegisteredResultBuilder.of(module.result(state, call), false);
                 task.register().ifPresent(name -> context.values().put(place.host(), name, result));

@@ -30,8 +30,7 @@ record PlayGuards(
         return new MemberFinder(context.calls(), play, context.values());
     }
 
-    TaskHostAccess host(Event.TaskPlace place, String host, RunAs rights)
-            throws Failure, InterruptedException {
+    TaskHostAccess host(Event.TaskPlace place, String host, RunAs rights) throws Failure, InterruptedException {
         return TaskHostAccess.hosts(context, partitions, place, host, rights);
     }
 
@@ -45,13 +44,8 @@ record PlayGuards(
         for (AffectedMember member : members) {
             try {
                 if (context.stop()
-                        .interruptibly(() ->
-                                member.member()
-                                        .isLeader(
-                                                host(
-                                                        placeOf(member.host()),
-                                                        member.host(),
-                                                        member.rights())))) {
+                        .interruptibly(() -> member.member()
+                                .isLeader(host(placeOf(member.host()), member.host(), member.rights())))) {
                     return true;
                 }
             } catch (Failure unreachable) {
@@ -62,18 +56,14 @@ record PlayGuards(
     }
 
     /** Checks against the live state whether the cluster can spare the member. */
-    GuardVerdict canSpare(
-            Event.TaskPlace place, AffectedMember member, ServiceMember.Purpose purpose)
+    GuardVerdict canSpare(Event.TaskPlace place, AffectedMember member, ServiceMember.Purpose purpose)
             throws Failure, InterruptedException {
         return member.member()
-                .canSpare(
-                        host(place, member.host(), member.rights()),
-                        ServiceMember.Situation.live(purpose, serial));
+                .canSpare(host(place, member.host(), member.rights()), ServiceMember.Situation.live(purpose, serial));
     }
 
     /** Waits for a member, through a reboot of its host if necessary; false if it is stopped. */
-    boolean awaitBack(Event.TaskPlace place, AffectedMember member)
-            throws Failure, InterruptedException {
+    boolean awaitBack(Event.TaskPlace place, AffectedMember member) throws Failure, InterruptedException {
         for (int reconnects = 0; ; reconnects++) {
             TaskHostAccess host = host(place, member.host(), member.rights());
             try {
@@ -92,25 +82,17 @@ record PlayGuards(
      *
      * @param locks receives each lock as soon as it is held
      */
-    void lockClusters(
-            Event.TaskPlace place, List<AffectedMember> members, List<DisruptionMutex.Held> locks)
+    void lockClusters(Event.TaskPlace place, List<AffectedMember> members, List<DisruptionMutex.Held> locks)
             throws InterruptedException {
-        SortedMap<String, String> hostByCluster =
-                new TreeMap<>(); // Lock in sorted order to avoid deadlocks.
-        members.forEach(member ->
-                hostByCluster.put(
-                        member.service() + " " + member.member().clusterId().orElse(""),
-                        member.host()));
+        SortedMap<String, String> hostByCluster = new TreeMap<>(); // Lock in sorted order to avoid deadlocks.
+        members.forEach(member -> hostByCluster.put(
+                member.service() + " " + member.member().clusterId().orElse(""), member.host()));
         for (Map.Entry<String, String> cluster : hostByCluster.entrySet()) {
-            locks.add(
-                    context.disruptionLocks()
-                            .acquire(
-                                    cluster.getKey(),
-                                    cluster.getValue(),
-                                    text ->
-                                            context.emit(
-                                                    new Event.Progress(
-                                                            context.now(), place, text))));
+            locks.add(context.disruptionLocks()
+                    .acquire(
+                            cluster.getKey(),
+                            cluster.getValue(),
+                            text -> context.emit(new Event.Progress(context.now(), place, text))));
         }
     }
 }

@@ -52,13 +52,11 @@ final class PlayRun {
     private record PartitionResult(List<HostFailure> failures, boolean stopped) {}
 
     List<HostFailure> run() throws InterruptedException {
-        context.emit(
-                new Event.PlayStarted(
-                        context.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
+        context.emit(new Event.PlayStarted(context.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
         List<PartitionResult> results =
-                new Parallel(play.strategy().parallel())
-                        .each(partitions.names(), this::runPartition);
-        List<HostFailure> wrong = results.stream().flatMap(e -> e.failures().stream()).toList();
+                new Parallel(play.strategy().parallel()).each(partitions.names(), this::runPartition);
+        List<HostFailure> wrong =
+                results.stream().flatMap(e -> e.failures().stream()).toList();
         if (wrong.isEmpty() && results.stream().anyMatch(PartitionResult::stopped)) {
             throw new InterruptedException();
         }
@@ -76,8 +74,7 @@ final class PlayRun {
             failed.set(true);
             Failure shown = context.settings().secrets().mask(undecided);
             return new PartitionResult(
-                    List.of(new HostFailure(name(partition), shown, Optional.empty(), false)),
-                    false);
+                    List.of(new HostFailure(name(partition), shown, Optional.empty(), false)), false);
         } catch (InterruptedException stopped) {
             return new PartitionResult(List.of(), true);
         }
@@ -93,8 +90,7 @@ final class PlayRun {
         }
     }
 
-    private List<HostFailure> batches(String partition, EarlyUpload earlyUpload)
-            throws Failure, InterruptedException {
+    private List<HostFailure> batches(String partition, EarlyUpload earlyUpload) throws Failure, InterruptedException {
         List<String> all = partitions.hosts(partition);
         PlayGuards guards = guards(all);
         LeaderLastOrder leaderLast = new LeaderLastOrder(guards);
@@ -108,10 +104,7 @@ final class PlayRun {
                 return List.of();
             }
             int size = strategy.next(number, all.size(), remaining.size());
-            List<String> order =
-                    strategy.rolls()
-                            ? decide(partition, remaining, facts, leaderLast, size)
-                            : remaining;
+            List<String> order = strategy.rolls() ? decide(partition, remaining, facts, leaderLast, size) : remaining;
             List<String> batch = List.copyOf(order.subList(0, size));
             if (number > 0 && strategy.confirm()) {
                 confirm(batch);
@@ -160,12 +153,7 @@ final class PlayRun {
 
     private PlayGuards guards(List<String> partition) {
         return new PlayGuards(
-                context,
-                play,
-                plan,
-                planned,
-                partitions,
-                play.strategy().isSerial(partition.size()));
+                context, play, plan, planned, partitions, play.strategy().isSerial(partition.size()));
     }
 
     /** Returns the next batch, assuming that the order does not change. */
@@ -182,12 +170,9 @@ final class PlayRun {
             int batchSize)
             throws Failure, InterruptedException {
         facts.refresh(remaining);
-        StrategyHostSorter.Decided decided =
-                context.order().decide(play, remaining, context.values());
+        StrategyHostSorter.Decided decided = context.order().decide(play, remaining, context.values());
         List<String> order = leaderLast.apply(decided, batchSize);
-        context.emit(
-                new Event.OrderDecided(
-                        context.now(), plan.number(), shown(partition), order, decided.last()));
+        context.emit(new Event.OrderDecided(context.now(), plan.number(), shown(partition), order, decided.last()));
         return order;
     }
 
@@ -208,14 +193,7 @@ final class PlayRun {
             succeeded = wrong.isEmpty();
         } finally {
             reportBackgroundTasks();
-            context.emit(
-                    new Event.BatchEnded(
-                            context.now(),
-                            plan.number(),
-                            number,
-                            hosts,
-                            watch.elapsed(),
-                            succeeded));
+            context.emit(new Event.BatchEnded(context.now(), plan.number(), number, hosts, watch.elapsed(), succeeded));
         }
         return wrong;
     }
@@ -224,31 +202,22 @@ final class PlayRun {
     private void reportBackgroundTasks() {
         context.background()
                 .lines()
-                .forEach((name, line) ->
-                        context.emit(
-                                new Event.Progress(
-                                        context.now(),
-                                        new Event.TaskPlace(plan.number(), 0, 0, "", name),
-                                        context.settings().secrets().mask(line))));
+                .forEach((name, line) -> context.emit(new Event.Progress(
+                        context.now(),
+                        new Event.TaskPlace(plan.number(), 0, 0, "", name),
+                        context.settings().secrets().mask(line))));
     }
 
     private void confirm(List<String> batch) throws Failure, InterruptedException {
-        Optional<String> answer =
-                context.stop()
-                        .interruptibly(() ->
-                                context.settings()
-                                        .prompt()
-                                        .answer(
-                                                "Continue with "
-                                                        + String.join(", ", batch)
-                                                        + "? [y/N]",
-                                                Optional.empty()));
+        Optional<String> answer = context.stop()
+                .interruptibly(() -> context.settings()
+                        .prompt()
+                        .answer("Continue with " + String.join(", ", batch) + "? [y/N]", Optional.empty()));
         String reply = answer.orElse("").strip().toLowerCase(java.util.Locale.ROOT);
         context.emit(new Event.BatchConfirmed(context.now(), plan.number(), batch, isYes(reply)));
         if (!isYes(reply)) {
             throw Failure.of(
-                    Failure.Kind.INTERRUPTED,
-                    "stopped before " + String.join(", ", batch) + " at your request");
+                    Failure.Kind.INTERRUPTED, "stopped before " + String.join(", ", batch) + " at your request");
         }
     }
 

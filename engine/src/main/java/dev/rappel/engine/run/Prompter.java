@@ -14,8 +14,7 @@ public interface Prompter {
      * @return the user's input; empty on timeout
      * @throws Failure of kind REFUSED if there is no terminal
      */
-    Optional<String> answer(String question, Optional<Duration> deadline)
-            throws Failure, InterruptedException;
+    Optional<String> answer(String question, Optional<Duration> deadline) throws Failure, InterruptedException;
 
     /** Returns a prompter that runs {@code before} ahead of each prompt. */
     default Prompter beforeEachPrompt(Runnable before) {
@@ -36,19 +35,17 @@ public interface Prompter {
     }
 
     /** The prompter for runs without a terminal; every prompt fails. */
-    Prompter NON_INTERACTIVE =
-            new Prompter() {
-                @Override
-                public boolean isInteractive() {
-                    return false;
-                }
+    Prompter NON_INTERACTIVE = new Prompter() {
+        @Override
+        public boolean isInteractive() {
+            return false;
+        }
 
-                @Override
-                public Optional<String> answer(String question, Optional<Duration> deadline)
-                        throws Failure {
-                    throw Failure.of(Failure.Kind.REFUSED, "cannot prompt: " + question)
-                            .why("there is no terminal")
-                            .help("run it in a terminal");
-                }
-            };
+        @Override
+        public Optional<String> answer(String question, Optional<Duration> deadline) throws Failure {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot prompt: " + question)
+                    .why("there is no terminal")
+                    .help("run it in a terminal");
+        }
+    };
 }

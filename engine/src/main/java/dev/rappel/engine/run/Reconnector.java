@@ -37,14 +37,8 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
         // Bound the attempt, so that a hung host cannot outlast the deadline.
         Duration remaining = remainingTime();
         try {
-            HostAccess host =
-                    context.hosts()
-                            .to(
-                                    on,
-                                    runAs,
-                                    remaining.compareTo(MIN_CONNECT_TIMEOUT) < 0
-                                            ? MIN_CONNECT_TIMEOUT
-                                            : remaining);
+            HostAccess host = context.hosts()
+                    .to(on, runAs, remaining.compareTo(MIN_CONNECT_TIMEOUT) < 0 ? MIN_CONNECT_TIMEOUT : remaining);
             context.changes().markReachable(on);
             return host;
         } catch (Failure failure) {
@@ -62,7 +56,10 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
      */
     private Duration remainingTime() {
         Duration now = context.time().monotonic();
-        return context.changes().unreachableSince(on, now).plus(context.settings().reconnect()).minus(now);
+        return context.changes()
+                .unreachableSince(on, now)
+                .plus(context.settings().reconnect())
+                .minus(now);
     }
 
     /** Whether the failure is not retryable or the deadline has passed. */
@@ -95,12 +92,11 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
      * @param error the connection error, which may name a jump host instead of the target
      */
     private void reportRetry(Failure error) {
-        context.emit(
-                new Event.Progress(
-                        context.now(),
-                        place,
-                        error.what()
-                                + "; retrying for "
-                                + DurationText.print(context.settings().reconnect())));
+        context.emit(new Event.Progress(
+                context.now(),
+                place,
+                error.what()
+                        + "; retrying for "
+                        + DurationText.print(context.settings().reconnect())));
     }
 }

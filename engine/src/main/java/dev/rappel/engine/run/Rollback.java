@@ -49,43 +49,35 @@ final class Rollback {
         keep(new Event.UndoStarted(context.now(), host, acts));
         Optional<Failure> stuck;
         try {
-            stuck = undoExclusively(changes).map(f -> context.settings().secrets().mask(f));
+            stuck = undoExclusively(changes)
+                    .map(f -> context.settings().secrets().mask(f));
         } catch (Failure failure) {
             stuck = Optional.of(context.settings().secrets().mask(failure));
         } catch (InterruptedException | RuntimeException e) {
-            stuck =
-                    Optional.of(
-                            Failure.of(Failure.Kind.STUCK, "the rollback was interrupted")
-                                    .why(String.valueOf(e))
-                                    .cause(e));
+            stuck = Optional.of(Failure.of(Failure.Kind.STUCK, "the rollback was interrupted")
+                    .why(String.valueOf(e))
+                    .cause(e));
         }
         journalFailure.ifPresent(why -> tell(changes.getLast(), why));
-        List<String> left =
-                changes.stream()
-                        .filter(b -> b.hasFailed() && b.undo() instanceof Undo.Impossible)
-                        .map(b -> b.place().title())
-                        .distinct()
-                        .toList();
-        context.emit(
-                new Event.UndoEnded(context.now(), host, stuck, left, partly, watch.elapsed()));
+        List<String> left = changes.stream()
+                .filter(b -> b.hasFailed() && b.undo() instanceof Undo.Impossible)
+                .map(b -> b.place().title())
+                .distinct()
+                .toList();
+        context.emit(new Event.UndoEnded(context.now(), host, stuck, left, partly, watch.elapsed()));
         return stuck;
     }
 
     /** Rolls back, holding the partition's lock if any of the changes needed a guard. */
-    private Optional<Failure> undoExclusively(List<StartedChange> changes)
-            throws Failure, InterruptedException {
+    private Optional<Failure> undoExclusively(List<StartedChange> changes) throws Failure, InterruptedException {
         Optional<StartedChange> guarded =
                 changes.stream().filter(StartedChange::isGuarded).findFirst();
         if (guarded.isEmpty()) {
             return all(changes);
         }
         String on = guarded.get().on();
-        try (DisruptionMutex.Held lock =
-                context.disruptionLocks()
-                        .acquire(
-                                partitions.partitionOf(on),
-                                on,
-                                what -> reportProgress(guarded.get(), what))) {
+        try (DisruptionMutex.Held lock = context.disruptionLocks()
+                .acquire(partitions.partitionOf(on), on, what -> reportProgress(guarded.get(), what))) {
             lock.checkNoOtherHostStuck();
             boolean succeeded = false;
             try {
@@ -124,8 +116,7 @@ final class Rollback {
         return change.undo() instanceof Undo.Steps(var steps, var _, var _) ? steps : List.of();
     }
 
-    private Optional<Failure> all(List<StartedChange> changes)
-            throws Failure, InterruptedException {
+    private Optional<Failure> all(List<StartedChange> changes) throws Failure, InterruptedException {
         try (services) {
             services.checkAll(changes);
             steps(changes);
@@ -148,12 +139,8 @@ final class Rollback {
     }
 
     private void tell(StartedChange last, Failure why) {
-        context.emit(
-                new Event.Message(
-                        context.now(),
-                        last.place(),
-                        "this rollback is not in the journal: " + why.getMessage(),
-                        0));
+        context.emit(new Event.Message(
+                context.now(), last.place(), "this rollback is not in the journal: " + why.getMessage(), 0));
     }
 
     private void reportProgress(StartedChange change, String what) {
@@ -183,10 +170,9 @@ final class Rollback {
         whileAllowed(
                 change,
                 steps(change),
-                attempt ->
-                        attempt == 1 && first.isPresent()
-                                ? first.get().expiry()
-                                : ask(change, attempt).expiry());
+                attempt -> attempt == 1 && first.isPresent()
+                        ? first.get().expiry()
+                        : ask(change, attempt).expiry());
     }
 
     /** Runs steps, checking the service guards first if the steps interrupt a member. */
@@ -198,15 +184,11 @@ final class Rollback {
             }
             return;
         }
-        whileAllowed(
-                change,
-                steps,
-                attempt -> {
-                    GuardVerdictExpiry answer =
-                            GuardVerdictExpiry.from(host(change), attempt, steps);
-                    services.check(change);
-                    return answer;
-                });
+        whileAllowed(change, steps, attempt -> {
+            GuardVerdictExpiry answer = GuardVerdictExpiry.from(host(change), attempt, steps);
+            services.check(change);
+            return answer;
+        });
     }
 
     /** Runs a guard check; attempts are numbered from 1. */
@@ -241,10 +223,11 @@ final class Rollback {
     private static String manualHelp(List<StartedChange> changes, int stuck) {
         StringBuilder help = new StringBuilder("check ");
         help.append(changes.get(stuck).on()).append(" manually; not rolled back:");
-        changes.subList(0, stuck + 1).reversed().forEach(b -> help.append("\n  ").append(b.line()));
+        changes.subList(0, stuck + 1)
+                .reversed()
+                .forEach(b -> help.append("\n  ").append(b.line()));
         if (changes.stream().anyMatch(StartedChange::hasFollowUpSteps)) {
-            help.append(
-                    "\nthe services that were running before were not restarted: they may depend on these changes");
+            help.append("\nthe services that were running before were not restarted: they may depend on these changes");
         }
         return help.toString();
     }
@@ -253,8 +236,7 @@ final class Rollback {
      * Runs the follow-up steps. One service that fails to start does not prevent the others from
      * starting.
      */
-    private List<Failure> runFollowUps(List<StartedChange> changes)
-            throws Failure, InterruptedException {
+    private List<Failure> runFollowUps(List<StartedChange> changes) throws Failure, InterruptedException {
         List<Failure> failed = new ArrayList<>();
         for (StartedChange change : changes.reversed()) {
             if (change.undo() instanceof Undo.Steps(var _, var then, var _)) {
@@ -280,9 +262,9 @@ final class Rollback {
         List<String> why = new ArrayList<>();
         why.add(first.why());
         failures.stream().skip(1).map(Failure::getMessage).forEach(why::add);
-        return Optional.of(
-                first.why(String.join("; ", why.stream().filter(w -> !w.isEmpty()).toList()))
-                        .evidence(failures.stream().flatMap(f -> f.evidence().stream()).toList()));
+        return Optional.of(first.why(
+                        String.join("; ", why.stream().filter(w -> !w.isEmpty()).toList()))
+                .evidence(failures.stream().flatMap(f -> f.evidence().stream()).toList()));
     }
 
     /** Runs a step. Steps are idempotent, so it is retried once after a lost connection. */
@@ -306,23 +288,20 @@ final class Rollback {
     }
 
     private TaskHostAccess host(StartedChange change) throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(
-                context, partitions, change.place(), change.on(), change.rights());
+        return TaskHostAccess.hosts(context, partitions, change.place(), change.on(), change.rights());
     }
 
     /** Runs one rollback step. */
-    static void runStep(HostAccess host, StartedChange change, Step step)
-            throws Failure, InterruptedException {
+    static void runStep(HostAccess host, StartedChange change, Step step) throws Failure, InterruptedException {
         ScriptResult reply = StepRunner.run(host, step);
         if (!reply.ok()) {
-            List<String> lines = Stream.concat(reply.out().lines(), reply.err().lines()).toList();
+            List<String> lines =
+                    Stream.concat(reply.out().lines(), reply.err().lines()).toList();
             throw Failure.of(
                             Failure.Kind.STUCK,
                             "rolling back \"" + change.place().title() + "\" failed")
                     .why(change.undoFailure(reply))
-                    .evidence(
-                            lines.subList(
-                                    Math.max(0, lines.size() - MAX_EVIDENCE_LINES), lines.size()));
+                    .evidence(lines.subList(Math.max(0, lines.size() - MAX_EVIDENCE_LINES), lines.size()));
         }
     }
 }

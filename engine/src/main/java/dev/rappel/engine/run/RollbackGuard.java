@@ -17,8 +17,7 @@ import java.util.SequencedMap;
  */
 final class RollbackGuard implements AutoCloseable {
     private final List<DisruptionMutex.Held> locks = new ArrayList<>();
-    private final SequencedMap<StartedChange, List<AffectedMember>> affected =
-            new LinkedHashMap<>();
+    private final SequencedMap<StartedChange, List<AffectedMember>> affected = new LinkedHashMap<>();
 
     /**
      * Checks all changes before the first is undone, so that a refusal leaves the host as it is.
@@ -56,12 +55,10 @@ final class RollbackGuard implements AutoCloseable {
         check(change, change.membersAffectedByUndo());
     }
 
-    private static void check(StartedChange change, List<AffectedMember> members)
-            throws Failure, InterruptedException {
+    private static void check(StartedChange change, List<AffectedMember> members) throws Failure, InterruptedException {
         PlayGuards guards = change.guards();
         for (AffectedMember member : members) {
-            GuardVerdict verdict =
-                    guards.canSpare(change.place(), member, ServiceMember.Purpose.ROLLBACK);
+            GuardVerdict verdict = guards.canSpare(change.place(), member, ServiceMember.Purpose.ROLLBACK);
             if (verdict instanceof GuardVerdict.Denied denied && denied.remedy().isPresent()) {
                 try {
                     member.member()
@@ -71,11 +68,7 @@ final class RollbackGuard implements AutoCloseable {
                 } catch (Failure failure) {
                     // The cluster can spare the member: an election is better than no rollback.
                     guards.context()
-                            .emit(
-                                    new Event.Progress(
-                                            guards.context().now(),
-                                            change.place(),
-                                            failure.getMessage()));
+                            .emit(new Event.Progress(guards.context().now(), change.place(), failure.getMessage()));
                 }
             } else if (verdict instanceof GuardVerdict.Denied denied) {
                 throw refusal(change, denied);

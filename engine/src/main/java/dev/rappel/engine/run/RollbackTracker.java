@@ -15,18 +15,16 @@ import java.util.stream.Collectors;
 /** Records in the journal how to roll back each play, so that the advice survives a killed run. */
 final class RollbackTracker {
     private final RunContext context;
-    private final List<RollbackAdvisor> advisors =
-            ServiceLoader.load(RollbackAdvisor.class).stream()
-                    .map(ServiceLoader.Provider::get)
-                    .toList();
+    private final List<RollbackAdvisor> advisors = ServiceLoader.load(RollbackAdvisor.class).stream()
+            .map(ServiceLoader.Provider::get)
+            .toList();
 
     RollbackTracker(RunContext context) {
         this.context = context;
     }
 
     void enter(Play play) {
-        Optional<RollbackRecipe> rollback =
-                play.hosts().stream().findFirst().flatMap(host -> advise(play, host));
+        Optional<RollbackRecipe> rollback = play.hosts().stream().findFirst().flatMap(host -> advise(play, host));
         if (!rollback.equals(context.state().rollback())) {
             context.emit(new Event.RollbackChanged(context.now(), rollback));
         }
@@ -35,16 +33,14 @@ final class RollbackTracker {
     private Optional<RollbackRecipe> advise(Play play, String host) {
         Set<String> modules =
                 play.tasks().stream().map(task -> task.module().name()).collect(Collectors.toSet());
-        NameBindings names =
-                play.names().bindings(context.host(host), List.of(), context.values().bindings(host));
+        NameBindings names = play.names()
+                .bindings(context.host(host), List.of(), context.values().bindings(host));
         return advisors.stream()
                 .flatMap(advisor -> advisor.advise(modules, name -> value(names, name)).stream())
                 .findFirst();
     }
 
     private static Optional<Value> value(NameBindings names, String name) {
-        return names.find(name) instanceof NameBindings.Known(Value value)
-                ? Optional.of(value)
-                : Optional.empty();
+        return names.find(name) instanceof NameBindings.Known(Value value) ? Optional.of(value) : Optional.empty();
     }
 }

@@ -37,11 +37,10 @@ record RollbackVerification(List<StartedChange> changes, boolean servicesRestart
 
     private static Optional<String> differs(StartedChange change, List<StartedChange> earlier)
             throws InterruptedException {
-        List<Act> earlierActs =
-                earlier.stream()
-                        .filter(e -> e.on().equals(change.on()))
-                        .flatMap(e -> e.acts().stream())
-                        .toList();
+        List<Act> earlierActs = earlier.stream()
+                .filter(e -> e.on().equals(change.on()))
+                .flatMap(e -> e.acts().stream())
+                .toList();
         try {
             return change.recheck().differs(earlierActs);
         } catch (Failure failure) {
@@ -60,10 +59,9 @@ record RollbackVerification(List<StartedChange> changes, boolean servicesRestart
                         "\""
                                 + change.place().title()
                                 + "\" was rolled back, but the host differs from its previous state")
-                .why(
-                        "all rollback steps completed"
-                                + (restarted ? ", and the services are running again; " : "; ")
-                                + why);
+                .why("all rollback steps completed"
+                        + (restarted ? ", and the services are running again; " : "; ")
+                        + why);
     }
 
     private Optional<Failure> impossible() {
@@ -76,10 +74,8 @@ record RollbackVerification(List<StartedChange> changes, boolean servicesRestart
         }
         return irreversible.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Failure.of(Failure.Kind.STUCK, "not everything can be rolled back")
-                                .why(String.join("; ", irreversible))
-                                .help(
-                                        "check these changes manually; everything else was rolled back"));
+                : Optional.of(Failure.of(Failure.Kind.STUCK, "not everything can be rolled back")
+                        .why(String.join("; ", irreversible))
+                        .help("check these changes manually; everything else was rolled back"));
     }
 }

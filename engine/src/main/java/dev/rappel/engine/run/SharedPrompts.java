@@ -77,15 +77,14 @@ final class SharedPrompts {
 
     private synchronized SharedQuestion asked(Event.TaskPlace place, String question) {
         List<SharedQuestion> batch = batches.computeIfAbsent(place.host(), _ -> new ArrayList<>());
-        SharedQuestion asked =
-                batch.stream()
-                        .filter(a -> a.isFor(place, question))
-                        .findFirst()
-                        .orElseGet(() -> {
-                            SharedQuestion fresh = new SharedQuestion(place, question);
-                            batch.add(fresh);
-                            return fresh;
-                        });
+        SharedQuestion asked = batch.stream()
+                .filter(a -> a.isFor(place, question))
+                .findFirst()
+                .orElseGet(() -> {
+                    SharedQuestion fresh = new SharedQuestion(place, question);
+                    batch.add(fresh);
+                    return fresh;
+                });
         asked.hosts.add(place.host());
         return asked;
     }

@@ -35,17 +35,13 @@ final class SoakTime {
     /** Returns the hosts that became unreachable; empty if all still respond. */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
         context.emit(new Event.SoakStarted(context.now(), play, time));
-        for (Duration remaining = time;
-                remaining.isPositive();
-                remaining = remaining.minus(PROBE_INTERVAL)) {
+        for (Duration remaining = time; remaining.isPositive(); remaining = remaining.minus(PROBE_INTERVAL)) {
             boolean first = remaining.equals(time);
             Duration next = remaining.compareTo(PROBE_INTERVAL) < 0 ? remaining : PROBE_INTERVAL;
-            List<HostFailure> lost =
-                    context.stop()
-                            .interruptibly(() -> {
-                                context.time().pause(next);
-                                return lost(batch, first);
-                            });
+            List<HostFailure> lost = context.stop().interruptibly(() -> {
+                context.time().pause(next);
+                return lost(batch, first);
+            });
             if (!lost.isEmpty()) {
                 lost.forEach(this::tell);
                 return lost;
@@ -54,26 +50,19 @@ final class SoakTime {
         return List.of();
     }
 
-    private List<HostFailure> lost(List<String> batch, boolean newLogin)
-            throws InterruptedException {
+    private List<HostFailure> lost(List<String> batch, boolean newLogin) throws InterruptedException {
         List<HostFailure> lost = new ArrayList<>();
-        for (Optional<HostFailure> one :
-                context.parallel().each(batch, host -> lost(host, newLogin))) {
+        for (Optional<HostFailure> one : context.parallel().each(batch, host -> lost(host, newLogin))) {
             one.ifPresent(lost::add);
         }
         return lost;
     }
 
     private Optional<HostFailure> lost(String host, boolean newLogin) throws InterruptedException {
-        Optional<HostFailure> error =
-                lost(host, "then the connection was lost", Optional.empty(), this::ping);
+        Optional<HostFailure> error = lost(host, "then the connection was lost", Optional.empty(), this::ping);
         return error.isPresent() || !newLogin
                 ? error
-                : lost(
-                        host,
-                        "now it refuses logins",
-                        Optional.of(LOGIN_HELP),
-                        context.hosts()::logIn);
+                : lost(host, "now it refuses logins", Optional.of(LOGIN_HELP), context.hosts()::logIn);
     }
 
     /** A liveness probe. */
@@ -81,8 +70,7 @@ final class SoakTime {
         void of(String host) throws Failure, InterruptedException;
     }
 
-    private static Optional<HostFailure> lost(
-            String host, String symptom, Optional<String> help, Probe probe)
+    private static Optional<HostFailure> lost(String host, String symptom, Optional<String> help, Probe probe)
             throws InterruptedException {
         try {
             try {
@@ -93,14 +81,12 @@ final class SoakTime {
             }
             return Optional.empty();
         } catch (Failure error) {
-            Failure failure =
-                    Failure.of(
-                                    Failure.Kind.UNREACHABLE,
-                                    "%s was changed successfully, but %s".formatted(host, symptom))
-                            .why(error.getMessage())
-                            .help(help.orElse(error.help()))
-                            .evidence(error.evidence())
-                            .cause(error);
+            Failure failure = Failure.of(
+                            Failure.Kind.UNREACHABLE, "%s was changed successfully, but %s".formatted(host, symptom))
+                    .why(error.getMessage())
+                    .help(help.orElse(error.help()))
+                    .evidence(error.evidence())
+                    .cause(error);
             return Optional.of(new HostFailure(host, failure, Optional.empty(), false));
         }
     }

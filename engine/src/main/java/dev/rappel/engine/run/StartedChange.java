@@ -44,8 +44,7 @@ final class StartedChange {
         Optional<String> differs(List<Act> earlier) throws Failure, InterruptedException;
     }
 
-    StartedChange(
-            TaskGuards services, CallResolution.Ready<?, ?> ready, Undo undo, Recheck recheck) {
+    StartedChange(TaskGuards services, CallResolution.Ready<?, ?> ready, Undo undo, Recheck recheck) {
         this.services = services;
         this.place = services.place();
         this.ready = ready;
@@ -179,12 +178,10 @@ final class StartedChange {
         }
         return services.affectedBy(
                 acts().stream()
-                        .flatMap(act ->
-                                Stream.concat(
-                                        MemberFinder.guardedTargets(act).stream(),
-                                        act.effects(ServiceStart.class).map(ServiceStart::target)))
-                        .filter(target ->
-                                !(target instanceof Disruption.WholeHost)) // a reboot is not undone
+                        .flatMap(act -> Stream.concat(
+                                MemberFinder.guardedTargets(act).stream(),
+                                act.effects(ServiceStart.class).map(ServiceStart::target)))
+                        .filter(target -> !(target instanceof Disruption.WholeHost)) // a reboot is not undone
                         .distinct()
                         .toList(),
                 ready);
@@ -197,8 +194,7 @@ final class StartedChange {
 
     /** Summarizes the started acts in one line. */
     String line() {
-        return RunState.line(place.title(), acts())
-                + (lost ? " (may be partially applied or still running)" : "");
+        return RunState.line(place.title(), acts()) + (lost ? " (may be partially applied or still running)" : "");
     }
 
     synchronized void add(Act act) {

@@ -38,7 +38,9 @@ final class StartedChanges {
     /** Records a change that must be rolled back if this host fails. */
     synchronized void begin(String host, StartedChange begun) {
         entryOf(host).begun.add(begun);
-        byMachine.computeIfAbsent(machines.of(begun.on()), _ -> new ArrayList<>()).add(begun);
+        byMachine
+                .computeIfAbsent(machines.of(begun.on()), _ -> new ArrayList<>())
+                .add(begun);
     }
 
     /** Forgets a change whose first act the host rejected, so that nothing was done. */
@@ -73,8 +75,7 @@ final class StartedChanges {
     /** Returns a line for each change on a host that has not finished. */
     synchronized List<String> uncommitted() {
         List<String> lines = new ArrayList<>();
-        byHost.forEach(
-                (host, entry) -> entry.begun.forEach(b -> lines.add(host + "  " + b.line())));
+        byHost.forEach((host, entry) -> entry.begun.forEach(b -> lines.add(host + "  " + b.line())));
         return lines;
     }
 
@@ -96,11 +97,9 @@ final class StartedChanges {
         commit(entry, List.copyOf(entry.begun));
         List<StartedChange> needed = new ArrayList<>();
         for (HostChanges other : byHost.values()) {
-            List<StartedChange> kept =
-                    other.begun.stream()
-                            .filter(b ->
-                                    entry.found.stream().anyMatch(f -> b.isWantedBy(f, machines)))
-                            .toList();
+            List<StartedChange> kept = other.begun.stream()
+                    .filter(b -> entry.found.stream().anyMatch(f -> b.isWantedBy(f, machines)))
+                    .toList();
             commit(other, kept);
             needed.addAll(kept);
         }

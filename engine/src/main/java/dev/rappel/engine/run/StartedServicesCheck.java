@@ -21,26 +21,21 @@ record StartedServicesCheck(RunContext context) {
      */
     void settle(List<String> hosts) throws InterruptedException {
         // Include the hosts that tasks were delegated to.
-        List<String> workedOn =
-                Stream.concat(
-                                hosts.stream(),
-                                hosts.stream()
-                                        .flatMap(host -> context.changes().begun(host).stream())
-                                        .map(StartedChange::on))
-                        .distinct()
-                        .toList();
-        List<Boolean> _ =
-                context.parallel()
-                        .each(
-                                workedOn,
-                                host -> {
-                                    try {
-                                        settle(host);
-                                        return true;
-                                    } catch (InterruptedException stopped) {
-                                        return false;
-                                    }
-                                });
+        List<String> workedOn = Stream.concat(
+                        hosts.stream(),
+                        hosts.stream()
+                                .flatMap(host -> context.changes().begun(host).stream())
+                                .map(StartedChange::on))
+                .distinct()
+                .toList();
+        List<Boolean> _ = context.parallel().each(workedOn, host -> {
+            try {
+                settle(host);
+                return true;
+            } catch (InterruptedException stopped) {
+                return false;
+            }
+        });
     }
 
     private void settle(String host) throws InterruptedException {
@@ -70,14 +65,10 @@ record StartedServicesCheck(RunContext context) {
     }
 
     private static Optional<StartedChange.Started> now(
-            StartedChange change, StartedChange.Started before, boolean mayBeStopped)
-            throws InterruptedException {
+            StartedChange change, StartedChange.Started before, boolean mayBeStopped) throws InterruptedException {
         try {
             Optional<StartedChange.Started> now =
-                    before.query()
-                            .now()
-                            .name()
-                            .map(name -> new StartedChange.Started(name, before.query()));
+                    before.query().now().name().map(name -> new StartedChange.Started(name, before.query()));
             return mayBeStopped ? now : now.or(change::started);
         } catch (Failure failure) {
             return mayBeStopped ? Optional.empty() : Optional.of(before);
@@ -92,7 +83,7 @@ record StartedServicesCheck(RunContext context) {
                 case HostResult.Succeeded _, HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> throw new InterruptedException();
                 case HostResult.Failed(String host, Failure failure) ->
-                        failures.add(new HostFailure(host, failure, Optional.empty(), false));
+                    failures.add(new HostFailure(host, failure, Optional.empty(), false));
             }
         }
         return failures;
@@ -130,21 +121,13 @@ record StartedServicesCheck(RunContext context) {
             }
             // Report it only once; the rollback may start another process.
             change.started(Optional.empty());
-            Failure ended =
-                    Failure.of(
-                            Failure.Kind.FAILED,
-                            change.place().title()
-                                    + ": "
-                                    + original.name()
-                                    + " has stopped since it was started");
-            String found =
-                    now.name()
-                            .map(name -> name + " is running instead")
-                            .orElse("no process is running now");
-            return Optional.of(
-                    now.why()
-                            .map(w -> ended.why(found + "; " + w.why()).help(w.help()))
-                            .orElseGet(() -> ended.why(found)));
+            Failure ended = Failure.of(
+                    Failure.Kind.FAILED,
+                    change.place().title() + ": " + original.name() + " has stopped since it was started");
+            String found = now.name().map(name -> name + " is running instead").orElse("no process is running now");
+            return Optional.of(now.why()
+                    .map(w -> ended.why(found + "; " + w.why()).help(w.help()))
+                    .orElseGet(() -> ended.why(found)));
         } catch (Failure failure) {
             // Unreachable hosts are reported elsewhere.
             return Optional.empty();

@@ -14,23 +14,18 @@ import java.util.List;
 record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
 
     /** Returns the members that interrupting these targets would take down now. */
-    List<AffectedMember> affectedBy(
-            List<Disruption.Target> targets, CallResolution.Ready<?, ?> ready)
+    List<AffectedMember> affectedBy(List<Disruption.Target> targets, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
         return targets.isEmpty()
                 ? List.of()
-                : play.finder()
-                        .affectedBy(
-                                targets, play.host(place, ready.on(), ready.rights()), task, ready);
+                : play.finder().affectedBy(targets, play.host(place, ready.on(), ready.rights()), task, ready);
     }
 
     /** Records that an act has taken members down. */
     void interrupted(Act act, List<AffectedMember> members) {
-        boolean mustReturn =
-                MemberFinder.guardedDisruptions(act).stream()
-                        .allMatch(disruption -> disruption.extent() == Disruption.Extent.TEMPORARY);
-        members.forEach(member ->
-                batch.open(place.host(), new BatchInterruptions.Open(member, mustReturn)));
+        boolean mustReturn = MemberFinder.guardedDisruptions(act).stream()
+                .allMatch(disruption -> disruption.extent() == Disruption.Extent.TEMPORARY);
+        members.forEach(member -> batch.open(place.host(), new BatchInterruptions.Open(member, mustReturn)));
     }
 
     /**

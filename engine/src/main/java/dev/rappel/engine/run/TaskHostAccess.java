@@ -38,19 +38,13 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     /** Connects to the host, reconnecting if the connection was lost. */
     static TaskHostAccess hosts(
-            RunContext context,
-            HostPartitions partitions,
-            Event.TaskPlace place,
-            String on,
-            RunAs rights)
+            RunContext context, HostPartitions partitions, Event.TaskPlace place, String on, RunAs rights)
             throws Failure, InterruptedException {
         return new TaskHostAccess(
                 context.state().isChanged()
                         ? new Reconnector(context, place, on).hosts(rights)
                         : context.hosts().to(on, rights),
-                () ->
-                        HostAccessWithPeers.partitionHosts(
-                                context.hosts(), partitions.partitionOf(on), rights),
+                () -> HostAccessWithPeers.partitionHosts(context.hosts(), partitions.partitionOf(on), rights),
                 context,
                 place,
                 Optional.empty(),
@@ -59,19 +53,12 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     /** Returns a view that rejects the disruptive script once the guard's verdict has expired. */
     TaskHostAccess allowed(GuardVerdictExpiry verdictExpiry) {
-        return new TaskHostAccess(
-                this,
-                this::partitionHosts,
-                context,
-                place,
-                Optional.of(verdictExpiry),
-                interrupted);
+        return new TaskHostAccess(this, this::partitionHosts, context, place, Optional.of(verdictExpiry), interrupted);
     }
 
     /** Returns a view for an act that interrupts these members. */
     TaskHostAccess interrupting(List<AffectedMember> members) {
-        return new TaskHostAccess(
-                this, this::partitionHosts, context, place, Optional.empty(), members);
+        return new TaskHostAccess(this, this::partitionHosts, context, place, Optional.empty(), members);
     }
 
     @Override
@@ -88,8 +75,8 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public void reportProgress(String what) {
-        context.emit(
-                new Event.Progress(context.now(), place, context.settings().secrets().mask(what)));
+        context.emit(new Event.Progress(
+                context.now(), place, context.settings().secrets().mask(what)));
     }
 
     @Override
@@ -103,8 +90,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
     }
 
     @Override
-    public Optional<String> ask(String question, Optional<Duration> deadline)
-            throws Failure, InterruptedException {
+    public Optional<String> ask(String question, Optional<Duration> deadline) throws Failure, InterruptedException {
         String masked = context.settings().secrets().mask(question);
         return context.prompts().answer(place, masked, deadline);
     }

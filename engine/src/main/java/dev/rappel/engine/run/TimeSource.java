@@ -26,21 +26,20 @@ public interface TimeSource {
     }
 
     /** The system clocks. */
-    TimeSource SYSTEM =
-            new TimeSource() {
-                @Override
-                public Instant now() {
-                    return Instant.now();
-                }
+    TimeSource SYSTEM = new TimeSource() {
+        @Override
+        public Instant now() {
+            return Instant.now();
+        }
 
-                @Override
-                public Duration monotonic() {
-                    return Duration.ofNanos(System.nanoTime());
-                }
+        @Override
+        public Duration monotonic() {
+            return Duration.ofNanos(System.nanoTime());
+        }
 
-                @Override
-                public void pause(Duration time) throws InterruptedException {
-                    Thread.sleep(time);
-                }
-            };
+        @Override
+        public void pause(Duration time) throws InterruptedException {
+            Thread.sleep(time);
+        }
+    };
 }

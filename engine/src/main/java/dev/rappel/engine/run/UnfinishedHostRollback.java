@@ -26,25 +26,19 @@ record UnfinishedHostRollback(RunContext context, HostPartitions parts, String h
         // An irreversible change of the failed task is excluded, as it is on the failed host.
         List<StartedChange> kept =
                 unguarded.stream().filter(b -> isIrreversible(b) && isOfTask(b)).toList();
-        List<StartedChange> toUndo = unguarded.stream().filter(b -> !kept.contains(b)).toList();
+        List<StartedChange> toUndo =
+                unguarded.stream().filter(b -> !kept.contains(b)).toList();
         if (toUndo.isEmpty()
                 || (unguarded.stream().anyMatch(UnfinishedHostRollback::isIrreversible)
                         && unguarded.stream().noneMatch(UnfinishedHostRollback::interrupted))) {
             return new Result(false, Optional.empty());
         }
-        Optional<Failure> stuck =
-                new Rollback(context, parts).undo(host, toUndo, unguarded.size() < all.size());
+        Optional<Failure> stuck = new Rollback(context, parts).undo(host, toUndo, unguarded.size() < all.size());
         context.changes().close(host);
         if (stuck.isPresent()) {
-            Failure why =
-                    Failure.of(
-                            Failure.Kind.FAILED,
-                            "was partially changed when " + failed.host() + " failed");
+            Failure why = Failure.of(Failure.Kind.FAILED, "was partially changed when " + failed.host() + " failed");
             return new Result(
-                    false,
-                    Optional.of(
-                            new HostFailure(host, why, Optional.empty(), false)
-                                    .stuck(stuck.get(), toUndo)));
+                    false, Optional.of(new HostFailure(host, why, Optional.empty(), false).stuck(stuck.get(), toUndo)));
         }
         kept.forEach(b -> context.reportKept(b, "cannot be rolled back"));
         return new Result(true, Optional.empty());

@@ -29,11 +29,10 @@ final class BashPortRelay {
      * Takes an address, a port and a nonce to print once connected. The channel's processes form
      * one process group, which is killed when either direction closes.
      */
-    private static final String COMMAND =
-            "exec "
-                    + ShellEnvironmentReset.ENV_PREFIX
-                    + " -u BASH_ENV LC_ALL=C bash -c 'exec 2>&1; exec 3<>/dev/tcp/$0/$1 || exit 1; echo; echo $2;"
-                    + " exec 2>/dev/null; { cat <&3; kill 0; } & cat >&3; kill 0' ";
+    private static final String COMMAND = "exec "
+            + ShellEnvironmentReset.ENV_PREFIX
+            + " -u BASH_ENV LC_ALL=C bash -c 'exec 2>&1; exec 3<>/dev/tcp/$0/$1 || exit 1; echo; echo $2;"
+            + " exec 2>/dev/null; { cat <&3; kill 0; } & cat >&3; kill 0' ";
 
     private BashPortRelay() {}
 
@@ -43,15 +42,13 @@ final class BashPortRelay {
      * @param forbidden sshd's refusal to forward; rethrown if bash cannot relay either
      * @throws IOException with the host's error for that port
      */
-    static Channel open(
-            SshConnection connection, String address, int port, OpenFailException forbidden)
+    static Channel open(SshConnection connection, String address, int port, OpenFailException forbidden)
             throws IOException, InterruptedException {
         if (!ADDRESS.matcher(address).matches()) {
             throw forbidden;
         }
         String nonce = SudoShell.nonce();
-        Session.Command command =
-                RemoteCommand.channel(connection, COMMAND + address + " " + port + " " + nonce);
+        Session.Command command = RemoteCommand.channel(connection, COMMAND + address + " " + port + " " + nonce);
         Optional<String> error = readUntil("\n" + nonce + "\n", command.getInputStream());
         if (error.isEmpty()) {
             return command;

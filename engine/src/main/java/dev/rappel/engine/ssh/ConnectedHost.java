@@ -44,8 +44,7 @@ final class ConnectedHost implements HostAccess {
     public ScriptResult run(Script script) throws Failure, InterruptedException {
         return switch (script.impact()) {
             case Script.Impact.None _ -> reply(script);
-            case Script.Impact.Shared shared ->
-                    hostConnection.observations().of(runAs, shared, () -> reply(script));
+            case Script.Impact.Shared shared -> hostConnection.observations().of(runAs, shared, () -> reply(script));
             case Script.Impact.Any _ -> {
                 hostConnection.observations().invalidate();
                 try {
@@ -58,11 +57,9 @@ final class ConnectedHost implements HostAccess {
     }
 
     @Override
-    public void look(List<Script> scripts, Consumer<ScriptResult> replies)
-            throws Failure, InterruptedException {
+    public void look(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
         if (!scripts.isEmpty()) {
-            hostConnection.run(
-                    runAs, scripts, RemoteShell.MAX_OUTPUT_BYTES, output -> replies.accept(reply(output)));
+            hostConnection.run(runAs, scripts, RemoteShell.MAX_OUTPUT_BYTES, output -> replies.accept(reply(output)));
         }
     }
 
@@ -92,15 +89,11 @@ final class ConnectedHost implements HostAccess {
         // Read one extra byte to detect an oversized file. Checking the size first would not work:
         // files in
         // /proc and /sys report 0.
-        ScriptOutput output =
-                hostConnection.run(
-                        runAs,
-                        Script.of(
-                                "exec head -c \"$2\" -- \"$1\"",
-                                READ_TIMEOUT,
-                                new Value.Text(path),
-                                new Value.Int(limit + 1)),
-                        (int) Math.max(RemoteShell.MAX_OUTPUT_BYTES, limit + 1));
+        ScriptOutput output = hostConnection.run(
+                runAs,
+                Script.of(
+                        "exec head -c \"$2\" -- \"$1\"", READ_TIMEOUT, new Value.Text(path), new Value.Int(limit + 1)),
+                (int) Math.max(RemoteShell.MAX_OUTPUT_BYTES, limit + 1));
         if (output.status() == 0) {
             if (output.out().length > limit) {
                 throw readFailure(path).why("it exceeds the limit of %d bytes".formatted(limit));
@@ -119,8 +112,7 @@ final class ConnectedHost implements HostAccess {
     }
 
     @Override
-    public ByteChannel connect(String address, int port, Duration deadline)
-            throws Failure, InterruptedException {
+    public ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException {
         return TunnelChannel.open(hostConnection.connection(), address, port, deadline);
     }
 

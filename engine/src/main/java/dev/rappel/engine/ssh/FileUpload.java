@@ -73,19 +73,17 @@ final class FileUpload {
         if (!upload.differs() && isUpToDate()) {
             return;
         }
-        boolean placed =
-                switch (upload.content()) {
-                    case FileContent.Inline(var text, var _, var size) ->
-                            size <= MAX_INLINE_BYTES
-                                    // Shell variables cannot hold NUL.
-                                    && ShellQuoting.word(text).indexOf('\0') < 0
-                                    && install(FileInstallScript.FROM_ARGUMENT, text);
-                    case FileContent.Local(var _, var _, var size) ->
-                            size > Upload.PREFETCH_THRESHOLD
-                                    && !upload.isPrefetch()
-                                    && install(
-                                            FileInstallScript.EARLY, new Value.Text(Upload.PREFETCH_DIRECTORY));
-                };
+        boolean placed = switch (upload.content()) {
+            case FileContent.Inline(var text, var _, var size) ->
+                size <= MAX_INLINE_BYTES
+                        // Shell variables cannot hold NUL.
+                        && ShellQuoting.word(text).indexOf('\0') < 0
+                        && install(FileInstallScript.FROM_ARGUMENT, text);
+            case FileContent.Local(var _, var _, var size) ->
+                size > Upload.PREFETCH_THRESHOLD
+                        && !upload.isPrefetch()
+                        && install(FileInstallScript.EARLY, new Value.Text(Upload.PREFETCH_DIRECTORY));
+        };
         if (!placed) {
             try {
                 hostConnection.data(runAs, this::send);
@@ -130,42 +128,35 @@ final class FileUpload {
     /**
      * Runs a {@link FileInstallScript} script, with {@code more} appended to the common parameters.
      */
-    private ScriptOutput runScript(String script, Value... more)
-            throws Failure, InterruptedException {
-        List<Value> parameters =
-                new ArrayList<>(
-                        List.of(
-                                new Value.Text(MARKER),
-                                new Value.Text(upload.target()),
-                                new Value.Text(upload.content().sha256()),
-                                new Value.Int(upload.content().size()),
-                                new Value.Text(mode),
-                                new Value.Text(upload.owner().orElse(""))));
+    private ScriptOutput runScript(String script, Value... more) throws Failure, InterruptedException {
+        List<Value> parameters = new ArrayList<>(List.of(
+                new Value.Text(MARKER),
+                new Value.Text(upload.target()),
+                new Value.Text(upload.content().sha256()),
+                new Value.Int(upload.content().size()),
+                new Value.Text(mode),
+                new Value.Text(upload.owner().orElse(""))));
         Collections.addAll(parameters, more);
         return hostConnection.run(
-                runAs,
-                Script.of(script, SYNC_TIMEOUT, parameters.toArray(Value[]::new)),
-                RemoteShell.MAX_OUTPUT_BYTES);
+                runAs, Script.of(script, SYNC_TIMEOUT, parameters.toArray(Value[]::new)), RemoteShell.MAX_OUTPUT_BYTES);
     }
 
-    private void send(SshConnection connection, RemoteCommand exec)
-            throws Failure, InterruptedException {
+    private void send(SshConnection connection, RemoteCommand exec) throws Failure, InterruptedException {
         long began = System.nanoTime();
         boolean done = false;
         Optional<ShellProcessId> receiver = Optional.empty();
         try {
             String marker = SudoShell.nonce();
-            String line =
-                    "/bin/sh -c %s %s %s %s %s %d %s %s || exit\n"
-                            .formatted(
-                                    ShellQuoting.quoted(FileInstallScript.FROM_STDIN),
-                                    ShellProcessId.MARK,
-                                    marker,
-                                    ShellQuoting.quoted(upload.target()),
-                                    upload.content().sha256(),
-                                    upload.content().size(),
-                                    mode,
-                                    ShellQuoting.quoted(upload.owner().orElse("")));
+            String line = "/bin/sh -c %s %s %s %s %s %d %s %s || exit\n"
+                    .formatted(
+                            ShellQuoting.quoted(FileInstallScript.FROM_STDIN),
+                            ShellProcessId.MARK,
+                            marker,
+                            ShellQuoting.quoted(upload.target()),
+                            upload.content().sha256(),
+                            upload.content().size(),
+                            mode,
+                            ShellQuoting.quoted(upload.owner().orElse("")));
             // The shell exits unless the script consumed the whole file, so content is never run as
             // commands.
             byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
@@ -173,9 +164,7 @@ final class FileUpload {
             receiver = ShellProcessId.of(expect(exec, marker, "ready", STALL_TIMEOUT));
             long ready = System.nanoTime();
             try {
-                PlatformThread.run(
-                        "send to " + hostConnection.target().name(),
-                        () -> transferWithPriority(exec));
+                PlatformThread.run("send to " + hostConnection.target().name(), () -> transferWithPriority(exec));
             } catch (Failure failure) {
                 // The host has an incomplete file and discards it at end of input.
                 done = exec.endInput(STALL_TIMEOUT);
@@ -228,8 +217,7 @@ final class FileUpload {
         long left = upload.content().size();
         try (InputStream bytes = open()) {
             int count;
-            while (left > 0
-                    && (count = bytes.read(chunk, 0, (int) Math.min(chunk.length, left))) > 0) {
+            while (left > 0 && (count = bytes.read(chunk, 0, (int) Math.min(chunk.length, left))) > 0) {
                 left -= count;
                 if (upload.isPrefetch()) {
                     priority.awaitIdle();
@@ -257,22 +245,20 @@ final class FileUpload {
         return switch (upload.content()) {
             case FileContent.Local local -> Files.newInputStream(local.file());
             case FileContent.Inline inline ->
-                    new ByteArrayInputStream(
-                            ShellQuoting.word(inline.text()).getBytes(StandardCharsets.UTF_8));
+                new ByteArrayInputStream(ShellQuoting.word(inline.text()).getBytes(StandardCharsets.UTF_8));
         };
     }
 
     /** Waits for a status line and returns the text after the status. */
     private String expect(RemoteCommand exec, String marker, String what, Duration time)
             throws Failure, InterruptedException {
-        String answer =
-                exec.await(
-                        (out, err) -> {
-                            String all = new String(out.all(), StandardCharsets.UTF_8);
-                            String line = answer(all, marker, what);
-                            return line.isEmpty() && !out.ended() ? null : line;
-                        },
-                        System.nanoTime() + time.toNanos());
+        String answer = exec.await(
+                (out, err) -> {
+                    String all = new String(out.all(), StandardCharsets.UTF_8);
+                    String line = answer(all, marker, what);
+                    return line.isEmpty() && !out.ended() ? null : line;
+                },
+                System.nanoTime() + time.toNanos());
         if (answer == null) {
             throw failed("the host accepted no data for " + time.toSeconds() + " s");
         }
@@ -290,9 +276,7 @@ final class FileUpload {
         String completeLines = all.substring(0, all.lastIndexOf('\n') + 1);
         return completeLines
                 .lines()
-                .filter(line ->
-                        line.startsWith(marker + " " + what)
-                                || line.startsWith(marker + " " + FAIL))
+                .filter(line -> line.startsWith(marker + " " + what) || line.startsWith(marker + " " + FAIL))
                 .findFirst()
                 .map(line -> line.substring(marker.length() + 1))
                 .orElse("");
@@ -317,7 +301,8 @@ final class FileUpload {
         return Failure.of(
                         Failure.Kind.FAILED,
                         "cannot upload %s to %s"
-                                .formatted(upload.target(), hostConnection.target().name()))
+                                .formatted(
+                                        upload.target(), hostConnection.target().name()))
                 .why(why)
                 .help(help(why));
     }

@@ -83,8 +83,7 @@ final class HostConnection {
      * @param connecting limits concurrent connection attempts
      * @param locks the run's locks on all hosts
      */
-    HostConnection(
-            SshTarget target, ConnectionFactory connector, Semaphore connecting, RunLocks locks) {
+    HostConnection(SshTarget target, ConnectionFactory connector, Semaphore connecting, RunLocks locks) {
         this.target = target;
         this.connector = connector;
         this.connecting = connecting;
@@ -118,17 +117,13 @@ final class HostConnection {
                 return current;
             }
             if (closed) {
-                throw Failure.of(
-                        Failure.Kind.UNREACHABLE,
-                        "the connection to " + target.name() + " has been closed");
+                throw Failure.of(Failure.Kind.UNREACHABLE, "the connection to " + target.name() + " has been closed");
             }
             drop();
             connecting.acquire();
             long began = System.nanoTime();
             try {
-                current =
-                        connector.connect(
-                                target, limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT);
+                current = connector.connect(target, limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT);
             } catch (Failure failure) {
                 LOG.debug(
                         "{}: login failed after {} ms: {}",
@@ -139,8 +134,7 @@ final class HostConnection {
             } finally {
                 connecting.release();
             }
-            LOG.debug(
-                    "{}: {} ms to log in", target.name(), (System.nanoTime() - began) / 1_000_000);
+            LOG.debug("{}: {} ms to log in", target.name(), (System.nanoTime() - began) / 1_000_000);
             current.allowAdditionalConnections(() -> connector.connect(target, CONNECT_TIMEOUT));
             connection = current;
             if (holder.isPresent()) {
@@ -186,19 +180,16 @@ final class HostConnection {
                                 current.isAlive() ? Failure.Kind.FAILED : Failure.Kind.UNREACHABLE,
                                 "cannot stop a command that was running on %s when the connection was lost"
                                         .formatted(target.name()))
-                        .why(
-                                "process %s may still be running on the host"
-                                        .formatted(one.process().pid()))
-                        .help(
-                                "inspect it: %s ps -fp %s"
-                                        .formatted(current.sshCommand(), one.process().pid()));
+                        .why("process %s may still be running on the host"
+                                .formatted(one.process().pid()))
+                        .help("inspect it: %s ps -fp %s"
+                                .formatted(current.sshCommand(), one.process().pid()));
             }
             boolean _ = unfinished.remove(one);
         }
     }
 
-    private void reacquireLock(SshConnection current, String who)
-            throws Failure, InterruptedException {
+    private void reacquireLock(SshConnection current, String who) throws Failure, InterruptedException {
         boolean taken = false;
         try {
             held = locks.take(current, Optional.ofNullable(held), who);
@@ -243,8 +234,7 @@ final class HostConnection {
             try {
                 shell.run(scripts, limit, watch.then(outputs));
             } finally {
-                shell.unfinished()
-                        .ifPresent(process -> recordUnfinished(shell.connection(), shell.rights(), process));
+                shell.unfinished().ifPresent(process -> recordUnfinished(shell.connection(), shell.rights(), process));
                 returnToPool(shell);
             }
         } finally {
@@ -266,8 +256,7 @@ final class HostConnection {
         }
     }
 
-    private RemoteShell shell(RunAs rights, Duration connecting)
-            throws Failure, InterruptedException {
+    private RemoteShell shell(RunAs rights, Duration connecting) throws Failure, InterruptedException {
         SshConnection current = connection(connecting);
         RunAs plain = effectiveUser(current, rights);
         List<RemoteShell> others = new ArrayList<>();

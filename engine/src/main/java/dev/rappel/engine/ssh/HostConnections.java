@@ -28,14 +28,12 @@ public final class HostConnections implements Hosts, AutoCloseable {
     private final UploadPriority uploadPriority = new UploadPriority();
     private final Runnable onClose;
 
-    private HostConnections(
-            List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
+    private HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
         this.onClose = onClose;
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
         RunLocks locks = new RunLocks();
         for (SshTarget target : targets) {
-            connections.put(
-                    target.name(), new HostConnection(target, connector, connecting, locks));
+            connections.put(target.name(), new HostConnection(target, connector, connecting, locks));
         }
     }
 
@@ -61,8 +59,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
     }
 
     @Override
-    public HostAccess to(String host, RunAs runAs, Duration connecting)
-            throws Failure, InterruptedException {
+    public HostAccess to(String host, RunAs runAs, Duration connecting) throws Failure, InterruptedException {
         HostConnection connection = connection(host);
         connection.ready(runAs, connecting);
         return new ConnectedHost(connection, runAs, uploadPriority);

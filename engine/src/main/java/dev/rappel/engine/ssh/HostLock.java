@@ -35,48 +35,46 @@ final class HostLock {
     /**
      * Holds the lock. $1 the run's process, $2 the lock's nonce, $3 the holder, $4 the start time.
      */
-    private static final String HOLD =
-            """
-            echo "$2 taken"
-            while read -r line; do :; done
-            """;
+    private static final String HOLD = """
+        echo "$2 taken"
+        while read -r line; do :; done
+        """;
 
     /**
      * Acquires the lock. $1 the lock's nonce, $2 the requester, $3 {@link #HOLD}, $4 this run's
      * token, $5 its process, $6 {@link OrphanedScript#FIND}. No argument of the requester may look
      * like a lock's process name.
      */
-    private static final String TAKE =
-            """
-            for p in /run/systemd/system /run /; do [ ! -r "$p" ] || break; done
-            exec 9<"$p" || { echo "$1 failed cannot open $p"; exit; }
-            n=0
-            while :; do
-              said=$(flock -n -E 75 9 2>&1)
-              case $? in
-              0)
-                (eval "$6") 2>/dev/null
-                exec /bin/sh -c "$3" "rappel-lock-$4" "$5" "$1" "$2" "$(date -u '+%Y-%m-%d %H:%M:%S UTC')"
-                ;;
-              75) ;;
-              *) echo "$1 failed $said"; exit ;;
-              esac
-              # Who has just taken it can be seen a moment later. (Without the [l], grep would find
-              # itself.)
-              all=$(grep -alzx "rappel-[l]ock-[0-9a-f]*" /proc/[0-9]*/cmdline 2>/dev/null)
-              [ -z "$all" ] && [ $n -lt 10 ] || break
-              n=$((n + 1))
-              sleep 0.1
-            done
-            for f in $all; do
-              pid=${f#/proc/}
-              pid=${pid%/*}
-              echo "$1 who $pid $(stat -c %U "/proc/$pid")"
-              tr '\\0\\n' '\\n ' <"$f" | tail -n 5 | while read -r line; do echo "$1 who $line"; done
-              break
-            done 2>/dev/null
-            echo "$1 locked"
-            """;
+    private static final String TAKE = """
+        for p in /run/systemd/system /run /; do [ ! -r "$p" ] || break; done
+        exec 9<"$p" || { echo "$1 failed cannot open $p"; exit; }
+        n=0
+        while :; do
+          said=$(flock -n -E 75 9 2>&1)
+          case $? in
+          0)
+            (eval "$6") 2>/dev/null
+            exec /bin/sh -c "$3" "rappel-lock-$4" "$5" "$1" "$2" "$(date -u '+%Y-%m-%d %H:%M:%S UTC')"
+            ;;
+          75) ;;
+          *) echo "$1 failed $said"; exit ;;
+          esac
+          # Who has just taken it can be seen a moment later. (Without the [l], grep would find
+          # itself.)
+          all=$(grep -alzx "rappel-[l]ock-[0-9a-f]*" /proc/[0-9]*/cmdline 2>/dev/null)
+          [ -z "$all" ] && [ $n -lt 10 ] || break
+          n=$((n + 1))
+          sleep 0.1
+        done
+        for f in $all; do
+          pid=${f#/proc/}
+          pid=${pid%/*}
+          echo "$1 who $pid $(stat -c %U "/proc/$pid")"
+          tr '\\0\\n' '\\n ' <"$f" | tail -n 5 | while read -r line; do echo "$1 who $line"; done
+          break
+        done 2>/dev/null
+        echo "$1 locked"
+        """;
 
     private final SshConnection connection;
     private final String machine;
@@ -99,8 +97,7 @@ final class HostLock {
      *
      * @param machine the inventory name under which this run first locked the machine
      */
-    static HostLock begin(SshConnection connection, String machine)
-            throws Failure, InterruptedException {
+    static HostLock begin(SshConnection connection, String machine) throws Failure, InterruptedException {
         try {
             return new HostLock(connection, machine, SudoShell.shell(connection, RunAs.LOGIN));
         } catch (IOException e) {
@@ -108,7 +105,9 @@ final class HostLock {
             if (silent.isPresent()) {
                 throw ConnectFailureExplainer.silent(connection.target().name(), silent.get(), e);
             }
-            throw Failure.of(Failure.Kind.UNREACHABLE, "cannot lock " + connection.target().name())
+            throw Failure.of(
+                            Failure.Kind.UNREACHABLE,
+                            "cannot lock " + connection.target().name())
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }
@@ -155,42 +154,36 @@ final class HostLock {
      */
     Optional<LockHolder> take(String token, String holder) throws Failure, InterruptedException {
         String who = holder.replaceAll("\\p{Cntrl}+", " ").strip();
-        String line =
-                "exec /bin/sh -c %s rappel-asks %s %s %s %s %s %s\n"
-                        .formatted(
-                                ShellQuoting.quoted(TAKE),
-                                word,
-                                ShellQuoting.quoted(who.substring(0, Math.min(200, who.length()))),
-                                ShellQuoting.quoted(HOLD),
-                                token,
-                                ShellQuoting.quoted(RappelProcessId.current().toString()),
-                                ShellQuoting.quoted(OrphanedScript.FIND));
+        String line = "exec /bin/sh -c %s rappel-asks %s %s %s %s %s %s\n"
+                .formatted(
+                        ShellQuoting.quoted(TAKE),
+                        word,
+                        ShellQuoting.quoted(who.substring(0, Math.min(200, who.length()))),
+                        ShellQuoting.quoted(HOLD),
+                        token,
+                        ShellQuoting.quoted(RappelProcessId.current().toString()),
+                        ShellQuoting.quoted(OrphanedScript.FIND));
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         int _ = exec.send(bytes, bytes.length, TIMEOUT);
         List<String> response = answer(exec, word);
         if (response.contains(TAKEN)) {
-            response.stream()
-                    .map(OrphanedScript::of)
-                    .flatMap(Optional::stream)
-                    .forEach(orphans::add);
+            response.stream().map(OrphanedScript::of).flatMap(Optional::stream).forEach(orphans::add);
             return Optional.empty();
         }
         if (!response.contains(LOCKED)) {
-            throw Failure.of(Failure.Kind.UNREACHABLE, "cannot lock " + connection.target().name())
+            throw Failure.of(
+                            Failure.Kind.UNREACHABLE,
+                            "cannot lock " + connection.target().name())
                     .why(after(FAILED, response).findFirst().orElse("the host did not respond"))
                     .help("flock (from util-linux) must be available to " + connection.user());
         }
-        return Optional.of(
-                LockHolder.of(after(WHO, response).toList())
-                        .orElseThrow(() ->
-                                Failure.of(
-                                                Failure.Kind.LOCKED,
-                                                "another run is working on "
-                                                        + connection.target().name())
-                                        .why(
-                                                "the lock holder's process is not visible to "
-                                                        + connection.user())
-                                        .help("wait for it to finish")));
+        return Optional.of(LockHolder.of(after(WHO, response).toList())
+                .orElseThrow(() -> Failure.of(
+                                Failure.Kind.LOCKED,
+                                "another run is working on "
+                                        + connection.target().name())
+                        .why("the lock holder's process is not visible to " + connection.user())
+                        .help("wait for it to finish")));
     }
 
     private static final String TAKEN = "taken";
@@ -199,30 +192,24 @@ final class HostLock {
     private static final String WHO = "who ";
 
     private static Stream<String> after(String start, List<String> response) {
-        return response.stream()
-                .filter(l -> l.startsWith(start))
-                .map(l -> l.substring(start.length()));
+        return response.stream().filter(l -> l.startsWith(start)).map(l -> l.substring(start.length()));
     }
 
-    private static List<String> answer(RemoteCommand exec, String nonce)
-            throws InterruptedException {
-        List<String> lines =
-                exec.await(
-                        (out, err) -> {
-                            List<String> all =
-                                    new String(out.all(), StandardCharsets.UTF_8)
-                                            .lines()
-                                            .filter(l -> l.startsWith(nonce + " "))
-                                            .map(l -> l.substring(nonce.length() + 1))
-                                            .toList();
-                            boolean done =
-                                    out.ended()
-                                            || all.contains(TAKEN)
-                                            || all.contains(LOCKED)
-                                            || all.stream().anyMatch(l -> l.startsWith(FAILED));
-                            return done ? all : null;
-                        },
-                        System.nanoTime() + TIMEOUT.toNanos());
+    private static List<String> answer(RemoteCommand exec, String nonce) throws InterruptedException {
+        List<String> lines = exec.await(
+                (out, err) -> {
+                    List<String> all = new String(out.all(), StandardCharsets.UTF_8)
+                            .lines()
+                            .filter(l -> l.startsWith(nonce + " "))
+                            .map(l -> l.substring(nonce.length() + 1))
+                            .toList();
+                    boolean done = out.ended()
+                            || all.contains(TAKEN)
+                            || all.contains(LOCKED)
+                            || all.stream().anyMatch(l -> l.startsWith(FAILED));
+                    return done ? all : null;
+                },
+                System.nanoTime() + TIMEOUT.toNanos());
         return lines == null ? List.of() : lines;
     }
 }

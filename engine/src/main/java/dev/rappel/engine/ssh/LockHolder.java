@@ -23,42 +23,35 @@ import java.util.Optional;
  * @param since when the lock was acquired
  */
 record LockHolder(
-        String pid,
-        String user,
-        String token,
-        Optional<RappelProcessId> run,
-        String nonce,
-        String who,
-        String since) {
+        String pid, String user, String token, Optional<RappelProcessId> run, String nonce, String who, String since) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * Kills the holder. $1 its PID, $2 its nonce, $3 whether to kill its SSH session too. Other
      * processes of that session are then orphaned and detected as leftovers.
      */
-    private static final String KILL =
-            """
-            holds() { tr '\\0' '\\n' <"/proc/$pid/cmdline" | grep -qxF -e "$word"; }
-            pid=$1 word=$2 all=$3 list=$1
-            exec 2>/dev/null
-            holds || exit 0
-            up=$pid
-            while [ "$all" = yes ] && [ "$up" -gt 1 ]; do
-              read -r line <"/proc/$up/stat" || break
-              name=${line#*'('}
-              case ${name%')'*} in sshd* | dropbear*) list="$up $pid"; break ;; esac
-              set -- ${line##*) }
-              up=$2
-            done
-            kill $list
-            n=0
-            while holds; do
-              [ $n -lt 30 ] || exit 1
-              sleep 0.1
-              n=$((n + 1))
-            done
-            exit 0
-            """;
+    private static final String KILL = """
+        holds() { tr '\\0' '\\n' <"/proc/$pid/cmdline" | grep -qxF -e "$word"; }
+        pid=$1 word=$2 all=$3 list=$1
+        exec 2>/dev/null
+        holds || exit 0
+        up=$pid
+        while [ "$all" = yes ] && [ "$up" -gt 1 ]; do
+          read -r line <"/proc/$up/stat" || break
+          name=${line#*'('}
+          case ${name%')'*} in sshd* | dropbear*) list="$up $pid"; break ;; esac
+          set -- ${line##*) }
+          up=$2
+        done
+        kill $list
+        n=0
+        while holds; do
+          [ $n -lt 30 ] || exit 1
+          sleep 0.1
+          n=$((n + 1))
+        done
+        exit 0
+        """;
 
     /**
      * Parses the lines that {@link HostLock} receives: PID and user, then the process's arguments.
@@ -69,21 +62,19 @@ record LockHolder(
             return Optional.empty();
         }
         String[] process = lines.getFirst().split(" ", 2);
-        String token =
-                lines.stream()
-                        .filter(l -> l.startsWith(HostLock.NAME))
-                        .map(l -> l.substring(HostLock.NAME.length()))
-                        .findFirst()
-                        .orElse("");
-        return Optional.of(
-                new LockHolder(
-                        process[0],
-                        process.length > 1 ? process[1] : "",
-                        token,
-                        RappelProcessId.of(lines.get(last - 3)),
-                        lines.get(last - 2),
-                        lines.get(last - 1),
-                        lines.get(last)));
+        String token = lines.stream()
+                .filter(l -> l.startsWith(HostLock.NAME))
+                .map(l -> l.substring(HostLock.NAME.length()))
+                .findFirst()
+                .orElse("");
+        return Optional.of(new LockHolder(
+                process[0],
+                process.length > 1 ? process[1] : "",
+                token,
+                RappelProcessId.of(lines.get(last - 3)),
+                lines.get(last - 2),
+                lines.get(last - 1),
+                lines.get(last)));
     }
 
     /** Whether the holding run was started on this machine and has exited. */
@@ -106,8 +97,7 @@ record LockHolder(
         return false;
     }
 
-    private boolean kill(SshConnection connection, RunAs runAs, boolean killSession)
-            throws InterruptedException {
+    private boolean kill(SshConnection connection, RunAs runAs, boolean killSession) throws InterruptedException {
         RemoteShell shell;
         try {
             shell = RemoteShell.open(connection, runAs);
@@ -115,13 +105,12 @@ record LockHolder(
             return false;
         }
         try {
-            return shell.runKillScript(
-                    Script.of(
-                            KILL,
-                            TIMEOUT,
-                            new Value.Text(pid),
-                            new Value.Text(nonce),
-                            new Value.Text(killSession ? "yes" : "")));
+            return shell.runKillScript(Script.of(
+                    KILL,
+                    TIMEOUT,
+                    new Value.Text(pid),
+                    new Value.Text(nonce),
+                    new Value.Text(killSession ? "yes" : "")));
         } finally {
             shell.close();
         }
@@ -137,14 +126,11 @@ record LockHolder(
                                 ? "the lock of an earlier run is still held on " + name
                                 : "another run is working on " + name)
                 .why("held by %s since %s".formatted(who, since))
-                .help(
-                        "%s\n  %s %skill %s"
-                                .formatted(
-                                        gone
-                                                ? "release the lock:"
-                                                : "wait for it to finish; if it has died, release the lock:",
-                                        connection.sshCommand(),
-                                        SudoShell.canKill(connection, user) ? "" : "sudo ",
-                                        pid));
+                .help("%s\n  %s %skill %s"
+                        .formatted(
+                                gone ? "release the lock:" : "wait for it to finish; if it has died, release the lock:",
+                                connection.sshCommand(),
+                                SudoShell.canKill(connection, user) ? "" : "sudo ",
+                                pid));
     }
 }

@@ -31,13 +31,13 @@ final class ObservationCache {
         results.clear();
     }
 
-    ScriptResult of(RunAs rights, Script.Impact.Shared shared, Query query)
-            throws Failure, InterruptedException {
+    ScriptResult of(RunAs rights, Script.Impact.Shared shared, Query query) throws Failure, InterruptedException {
         Question question = new Question(rights, shared.question());
         long before;
         synchronized (this) {
             @Nullable Answer known = results.get(question);
-            if (known != null && System.nanoTime() - known.nanos() < shared.age().toNanos()) {
+            if (known != null
+                    && System.nanoTime() - known.nanos() < shared.age().toNanos()) {
                 return known.reply();
             }
             before = generation;

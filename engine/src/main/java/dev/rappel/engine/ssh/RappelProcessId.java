@@ -24,7 +24,8 @@ record RappelProcessId(String machine, String pid, String start) {
     static RappelProcessId current() {
         String pid = Long.toString(ProcessHandle.current().pid());
         try {
-            String boot = Files.readString(PROC.resolve("sys/kernel/random/boot_id")).strip();
+            String boot =
+                    Files.readString(PROC.resolve("sys/kernel/random/boot_id")).strip();
             String ids = Files.readSymbolicLink(PROC.resolve("self/ns/pid")).toString();
             return new RappelProcessId(
                     boot + "/" + ids.replaceAll("\\D", ""), pid, stat(pid).get(START));
@@ -36,9 +37,7 @@ record RappelProcessId(String machine, String pid, String start) {
     /** Parses the output of {@link #toString}; returns empty if it is malformed. */
     static Optional<RappelProcessId> of(String text) {
         String[] parts = text.split(":", -1);
-        return parts.length == 3
-                ? Optional.of(new RappelProcessId(parts[0], parts[1], parts[2]))
-                : Optional.empty();
+        return parts.length == 3 ? Optional.of(new RappelProcessId(parts[0], parts[1], parts[2])) : Optional.empty();
     }
 
     /**

@@ -30,7 +30,8 @@ final class RunLocks {
      */
     HostLock take(SshConnection connection, Optional<HostLock> before, String holder)
             throws Failure, InterruptedException {
-        String machine = before.map(HostLock::machine).orElse(connection.target().name());
+        String machine =
+                before.map(HostLock::machine).orElse(connection.target().name());
         for (int tries = 1; ; tries++) {
             HostLock lock = HostLock.begin(connection, machine);
             // Register before acquiring: another name for the machine may encounter the lock
@@ -49,9 +50,7 @@ final class RunLocks {
                     return own;
                 }
                 boolean ours = current.token().equals(token);
-                if (!(ours || current.isGone())
-                        || tries == MAX_ATTEMPTS
-                        || !current.kill(connection, !ours)) {
+                if (!(ours || current.isGone()) || tries == MAX_ATTEMPTS || !current.kill(connection, !ours)) {
                     throw current.refusal(connection);
                 }
             } finally {

@@ -34,18 +34,18 @@ final class TunnelChannel implements ByteChannel {
     static TunnelChannel open(SshConnection connection, String address, int port, Duration deadline)
             throws Failure, InterruptedException {
         CompletableFuture<Channel> opening = new CompletableFuture<>();
-        Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        opening.complete(dial(connection, address, port));
-                    } catch (IOException | InterruptedException e) {
-                        opening.completeExceptionally(e);
-                    }
-                });
+        Thread.ofVirtual().start(() -> {
+            try {
+                opening.complete(dial(connection, address, port));
+            } catch (IOException | InterruptedException e) {
+                opening.completeExceptionally(e);
+            }
+        });
         try {
             return new TunnelChannel(opening.get(deadline.toNanos(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException e) {
-            String error = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
+            String error =
+                    String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
             if (e.getCause() instanceof OpenFailException refusal && isForbidden(refusal)) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
@@ -60,11 +60,10 @@ final class TunnelChannel implements ByteChannel {
                     .why(
                             error.toLowerCase(java.util.Locale.ROOT).contains("open failed")
                                             || error.contains("Opening `direct-tcpip`")
-                                    ? "nothing is listening on that port, or sshd forbids forwarding: "
-                                            + error
+                                    ? "nothing is listening on that port, or sshd forbids forwarding: " + error
                                     : error)
-                    .help(
-                            "on the host, check the listening ports with ss -ltn; sshd -T | grep -i allowtcpforwarding must print yes");
+                    .help("on the host, check the listening ports with ss -ltn; sshd -T | grep -i allowtcpforwarding"
+                            + " must print yes");
         } catch (TimeoutException | InterruptedException e) {
             // Close the channel if it opens after all.
             var _ = opening.thenAccept(late -> new TunnelChannel(late).close());
@@ -142,11 +141,7 @@ final class TunnelChannel implements ByteChannel {
             if (!open || !channel.isOpen()) {
                 throw new ClosedChannelException();
             }
-            int chunkSize =
-                    (int)
-                            Math.min(
-                                    from.remaining(),
-                                    Math.min(32 * 1024, channel.getRemoteWinSize()));
+            int chunkSize = (int) Math.min(from.remaining(), Math.min(32 * 1024, channel.getRemoteWinSize()));
             if (chunkSize > 0) {
                 byte[] chunk = new byte[chunkSize];
                 from.get(chunk);
@@ -154,8 +149,7 @@ final class TunnelChannel implements ByteChannel {
                 channel.getOutputStream().flush();
                 end = System.nanoTime() + STALL_TIMEOUT.toNanos();
             } else if (System.nanoTime() - end > 0) {
-                throw new IOException(
-                        "the peer accepted no data for " + STALL_TIMEOUT.toSeconds() + " s");
+                throw new IOException("the peer accepted no data for " + STALL_TIMEOUT.toSeconds() + " s");
             } else {
                 try {
                     TimeUnit.MILLISECONDS.sleep(1);
@@ -179,14 +173,13 @@ final class TunnelChannel implements ByteChannel {
             return;
         }
         open = false;
-        Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        channel.close();
-                    } catch (IOException e) {
-                        // The channel was closed with its connection.
-                        open = false;
-                    }
-                });
+        Thread.ofVirtual().start(() -> {
+            try {
+                channel.close();
+            } catch (IOException e) {
+                // The channel was closed with its connection.
+                open = false;
+            }
+        });
     }
 }

@@ -12,25 +12,21 @@ import java.util.regex.Pattern;
 /** Hints for templates written in Ansible's Jinja syntax. */
 final class JinjaHints {
     private static final Pattern STATEMENT =
-            Pattern.compile(
-                    "\\{%[-+]?\\s*(if|elif|else|endif|for|endfor|set|endset|raw|endraw|block|macro"
-                            + "|include|import|from|with|filter|extends)\\b[^%\\n]{0,200}(?:%\\})?");
+            Pattern.compile("\\{%[-+]?\\s*(if|elif|else|endif|for|endfor|set|endset|raw|endraw|block|macro"
+                    + "|include|import|from|with|filter|extends)\\b[^%\\n]{0,200}(?:%\\})?");
     private static final Pattern COMMENT = Pattern.compile("\\{#[- ][^\\n]{0,200}?#\\}");
-    private static final Pattern FILTER =
-            Pattern.compile(".*?\\|\\s*([A-Za-z_0-9.]*).*", Pattern.DOTALL);
-    private static final Pattern CALL =
-            Pattern.compile("([A-Za-z_][A-Za-z0-9_.]*)\\s*\\(.*", Pattern.DOTALL);
-    private static final Pattern INDEX =
-            Pattern.compile("([A-Za-z_][A-Za-z0-9_.]*)\\[\\s*['\"]([^'\"]*)['\"]\\s*\\]");
+    private static final Pattern FILTER = Pattern.compile(".*?\\|\\s*([A-Za-z_0-9.]*).*", Pattern.DOTALL);
+    private static final Pattern CALL = Pattern.compile("([A-Za-z_][A-Za-z0-9_.]*)\\s*\\(.*", Pattern.DOTALL);
+    private static final Pattern INDEX = Pattern.compile("([A-Za-z_][A-Za-z0-9_.]*)\\[\\s*['\"]([^'\"]*)['\"]\\s*\\]");
 
     static final String THROUGH_LIST =
-            "iterate with `{{#list}}{{.}}{{/list}}`, or select the item in an earlier task: `debug: {var: \"list[0]\"}` with `register: first` gives `{{first.msg}}`";
+            "iterate with `{{#list}}{{.}}{{/list}}`, or select the item in an earlier task: `debug: {var:"
+                    + " \"list[0]\"}` with `register: first` gives `{{first.msg}}`";
 
     static final String AS_LIST =
             "rewrite the mapping as a list, `- {key: …, value: …}`, and use `{{item.key}}` in the loop";
 
-    private static final String LITERAL_BRACES =
-            "for literal braces, change the delimiters first: `{{=<% %>=}}`";
+    private static final String LITERAL_BRACES = "for literal braces, change the delimiters first: `{{=<% %>=}}`";
 
     private static final int MAX_LENGTH = 1000;
 
@@ -39,8 +35,7 @@ final class JinjaHints {
     /** Returns the diagnostic for a tag whose content is not a valid name. */
     static Diagnostic in(String content, SourceSpan span) {
         if (content.length() > MAX_LENGTH) {
-            return Diagnostic.error(
-                    TemplateErrorCode.BAD_NAME, "this is too long to be a name", span);
+            return Diagnostic.error(TemplateErrorCode.BAD_NAME, "this is too long to be a name", span);
         }
         if (content.isEmpty()) {
             return Diagnostic.error(TemplateErrorCode.BAD_NAME, "this tag has no name", span)
@@ -52,23 +47,19 @@ final class JinjaHints {
         }
         if (content.matches("(?s).*\\sif\\s.*")) {
             return jinja("inline conditionals are not supported in templates", span)
-                    .help(
-                            "write `{{#name}}a{{/name}}{{^name}}b{{/name}}`, with a boolean variable");
+                    .help("write `{{#name}}a{{/name}}{{^name}}b{{/name}}`, with a boolean variable");
         }
         Matcher call = CALL.matcher(content);
         if (call.matches()) {
             return call(call.group(1), span);
         }
-        Optional<String> ansible =
-                content.contains("[")
-                        ? AnsibleVariableHints.instead(
-                                content.substring(0, content.indexOf('[')).strip())
-                        : Optional.empty();
+        Optional<String> ansible = content.contains("[")
+                ? AnsibleVariableHints.instead(
+                        content.substring(0, content.indexOf('[')).strip())
+                : Optional.empty();
         if (ansible.isPresent()) {
             return Diagnostic.error(
-                            TemplateErrorCode.NOT_MUSTACHE,
-                            "`" + content + "` is only available in Ansible",
-                            span)
+                            TemplateErrorCode.NOT_MUSTACHE, "`" + content + "` is only available in Ansible", span)
                     .help(ansible.get());
         }
         Matcher index = INDEX.matcher(content);
@@ -89,23 +80,16 @@ final class JinjaHints {
         }
         if (content.startsWith("'") || content.startsWith("\"")) {
             return Diagnostic.error(
-                            TemplateErrorCode.NOT_MUSTACHE,
-                            "a tag must contain a name, not a string literal",
-                            span)
-                    .help(
-                            "write the text without braces; for literal braces, change the delimiters: `{{=<% %>=}}`");
+                            TemplateErrorCode.NOT_MUSTACHE, "a tag must contain a name, not a string literal", span)
+                    .help("write the text without braces; for literal braces, change the delimiters: `{{=<% %>=}}`");
         }
         if (content.matches("(?s).*[-+*/~=<>&?%!].*") && content.matches("(?s).*[A-Za-z0-9].*")) {
             return jinja("templates do not support expressions", span)
-                    .help(
-                            "compute the value in an earlier task: `debug: {var: \"port + 1\"}` with `register: next` gives `{{next.msg}}`");
+                    .help("compute the value in an earlier task: `debug: {var: \"port + 1\"}` with `register: next`"
+                            + " gives `{{next.msg}}`");
         }
-        return Diagnostic.error(
-                        TemplateErrorCode.BAD_NAME,
-                        "`" + shown(content) + "` is not a valid name",
-                        span)
-                .note(
-                        "a name consists of letters, digits, `_` and `-`, with dots between its parts")
+        return Diagnostic.error(TemplateErrorCode.BAD_NAME, "`" + shown(content) + "` is not a valid name", span)
+                .note("a name consists of letters, digits, `_` and `-`, with dots between its parts")
                 .help(LITERAL_BRACES);
     }
 
@@ -113,16 +97,16 @@ final class JinjaHints {
         Diagnostic error = jinja("templates have no filters", span);
         return switch (filter) {
             case "default", "d" ->
-                    error.help(
-                            "set a default in the play's `defaults`, or, for a list or a mapping, write `{{#name}}{{name}}{{/name}}{{^name}}otherwise{{/name}}`");
+                error.help("set a default in the play's `defaults`, or, for a list or a mapping, write"
+                        + " `{{#name}}{{name}}{{/name}}{{^name}}otherwise{{/name}}`");
             case "dict2items" -> error.help(AS_LIST);
             case "join" -> error.help("write `{{#list}}{{.}} {{/list}}`");
             case "quote" -> error.help("put literal quotes around the tag");
             case "int", "string", "float", "bool" ->
-                    error.help(
-                            "remove the filter: values are rendered as written, and arguments are converted to their declared type");
+                error.help("remove the filter: values are rendered as written, and arguments are converted to their"
+                        + " declared type");
             case "to_json", "to_nice_json", "to_yaml", "to_nice_yaml" ->
-                    error.help("write the structure literally, with a tag for each value");
+                error.help("write the structure literally, with a tag for each value");
             default -> error.help("store the result in a variable and use that here");
         };
     }
@@ -130,11 +114,9 @@ final class JinjaHints {
     private static Diagnostic call(String function, SourceSpan span) {
         return switch (function) {
             case "lookup", "query", "q" ->
-                    jinja("`" + function + "` is not supported", span)
-                            .help("read files with `vars_files`, and pass values with `-e`");
-            default ->
-                    jinja("functions cannot be called in a template", span)
-                            .help("a tag can only contain a name");
+                jinja("`" + function + "` is not supported", span)
+                        .help("read files with `vars_files`, and pass values with `-e`");
+            default -> jinja("functions cannot be called in a template", span).help("a tag can only contain a name");
         };
     }
 
@@ -145,32 +127,26 @@ final class JinjaHints {
     static void inText(String text, EmbeddedPosition place, DiagnosticCollector problems) {
         Matcher statement = STATEMENT.matcher(text);
         while (statement.find()) {
-            problems.add(
-                    statement(statement.group(1), place.span(statement.start(), statement.end())));
+            problems.add(statement(statement.group(1), place.span(statement.start(), statement.end())));
         }
         Matcher comment = COMMENT.matcher(text);
         while (comment.find()) {
-            problems.add(
-                    jinja(
-                                    "this Jinja comment would be copied to the output",
-                                    place.span(comment.start(), comment.end()))
-                            .help("write `{{! … }}`"));
+            problems.add(jinja(
+                            "this Jinja comment would be copied to the output",
+                            place.span(comment.start(), comment.end()))
+                    .help("write `{{! … }}`"));
         }
     }
 
     private static Diagnostic statement(String word, SourceSpan span) {
-        Diagnostic error =
-                jinja("`{% " + word + " %}` is Jinja and would be copied to the output", span);
+        Diagnostic error = jinja("`{% " + word + " %}` is Jinja and would be copied to the output", span);
         return switch (word) {
             case "if", "elif", "else", "endif" ->
-                    error.help(
-                            "write `{{#name}}…{{/name}}`, and `{{^name}}…{{/name}}` for the else branch");
+                error.help("write `{{#name}}…{{/name}}`, and `{{^name}}…{{/name}}` for the else branch");
             case "for", "endfor" -> error.help("write `{{#list}}… {{.}} …{{/list}}`");
             case "raw", "endraw" -> error.help(LITERAL_BRACES);
             case "set", "endset" -> error.help("define the variable under `vars`");
-            default ->
-                    error.help(
-                            "templates support only text, `{{name}}` and sections `{{#name}}…{{/name}}`");
+            default -> error.help("templates support only text, `{{name}}` and sections `{{#name}}…{{/name}}`");
         };
     }
 
@@ -181,10 +157,7 @@ final class JinjaHints {
     private static String shown(String content) {
         String line = content.lines().findFirst().orElse("");
         return line.length() > 40
-                ? line.substring(
-                                0,
-                                line.offsetByCodePoints(
-                                        0, Math.min(40, line.codePointCount(0, line.length()))))
+                ? line.substring(0, line.offsetByCodePoints(0, Math.min(40, line.codePointCount(0, line.length()))))
                         + "…"
                 : line;
     }

@@ -39,8 +39,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
     private record Plain() {}
 
     /** A tag and its resolved value. */
-    private record Found(
-            TemplatePart.Name name, TemplateRendering filling, Optional<Value> value) {}
+    private record Found(TemplatePart.Name name, TemplateRendering filling, Optional<Value> value) {}
 
     private Mustache build(List<TemplatePart> parts) {
         MustacheVisitor visitor = createMustacheVisitor();
@@ -54,8 +53,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
             literal.setLength(0);
             switch (part) {
                 case TemplatePart.Literal _ -> {}
-                case TemplatePart.Value value ->
-                        visitor.value(CONTEXT, number(value.name()), false);
+                case TemplatePart.Value value -> visitor.value(CONTEXT, number(value.name()), false);
                 case TemplatePart.Section section -> {
                     String number = number(section.name());
                     Mustache inner = build(section.parts());
@@ -71,8 +69,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
         return visitor.mustache(CONTEXT);
     }
 
-    private static final TemplateContext CONTEXT =
-            new TemplateContext("{{", "}}", "template", 0, false);
+    private static final TemplateContext CONTEXT = new TemplateContext("{{", "}}", "template", 0, false);
 
     private String number(TemplatePart.Name name) {
         names.add(name);
@@ -121,17 +118,14 @@ final class MustacheRenderer extends DefaultMustacheFactory {
             TemplatePart.Name name = names.get(Integer.parseInt(number));
             return scopes -> {
                 TemplateRendering filling = (TemplateRendering) scopes.getFirst();
-                List<Value> items =
-                        scopes.stream()
-                                .filter(Value.class::isInstance)
-                                .map(Value.class::cast)
-                                .toList();
+                List<Value> items = scopes.stream()
+                        .filter(Value.class::isInstance)
+                        .map(Value.class::cast)
+                        .toList();
                 return new Found(
                         name,
                         filling,
-                        code instanceof IterableCode
-                                ? filling.condition(name, items)
-                                : filling.find(name, items));
+                        code instanceof IterableCode ? filling.condition(name, items) : filling.find(name, items));
             };
         }
 
@@ -142,8 +136,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
         }
 
         @Override
-        public Writer iterate(
-                Iteration iteration, Writer writer, Object object, List<Object> scopes) {
+        public Writer iterate(Iteration iteration, Writer writer, Object object, List<Object> scopes) {
             Writer last = writer;
             for (Optional<Value> item : rounds((Found) object)) {
                 Object round = item.isPresent() ? item.get() : new Plain();
@@ -153,8 +146,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
         }
 
         @Override
-        public Writer falsey(
-                Iteration iteration, Writer writer, Object object, List<Object> scopes) {
+        public Writer falsey(Iteration iteration, Writer writer, Object object, List<Object> scopes) {
             Found found = (Found) object;
             boolean empty = found.value.isPresent() && rounds(found).isEmpty();
             return empty ? iteration.next(writer, new Plain(), scopes) : writer;

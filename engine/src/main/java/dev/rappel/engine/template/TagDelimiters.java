@@ -13,8 +13,7 @@ record TagDelimiters(String open, String close) {
     /** Parses the content between the equals signs; empty if invalid. */
     static Optional<TagDelimiters> read(String text) {
         String[] both = text.strip().split("\\s+", -1);
-        boolean usable =
-                both.length == 2 && !both[0].isEmpty() && !both[1].isEmpty() && !text.contains("=");
+        boolean usable = both.length == 2 && !both[0].isEmpty() && !both[1].isEmpty() && !text.contains("=");
         return usable ? Optional.of(new TagDelimiters(both[0], both[1])) : Optional.empty();
     }
 }

@@ -64,31 +64,21 @@ public final class Template {
      * @param problems receives at least one error if the result is empty
      */
     public static Optional<Template> compile(
-            YamlNode.Scalar scalar,
-            NameScope scope,
-            ValueType expected,
-            DiagnosticCollector problems) {
+            YamlNode.Scalar scalar, NameScope scope, ValueType expected, DiagnosticCollector problems) {
         ValueType wanted = scalar.secret() ? new ValueType.Secret(expected) : expected;
         return compile(scalar.text(), EmbeddedPosition.of(scalar), scope, wanted, problems);
     }
 
     public static Optional<Template> compile(
-            String text,
-            EmbeddedPosition place,
-            NameScope scope,
-            ValueType expected,
-            DiagnosticCollector problems) {
+            String text, EmbeddedPosition place, NameScope scope, ValueType expected, DiagnosticCollector problems) {
         DiagnosticCollector found = new DiagnosticCollector();
         List<TemplatePart> parts = new TemplateParser(text, place, found).parse();
         boolean parsed = !found.hasErrors();
         TemplateCheck check = new TemplateCheck(scope, place, found);
         Optional<TemplatePart.Name> single =
-                TemplateCheck.open(expected) == ValueType.Simple.TEXT
-                        ? Optional.empty()
-                        : single(parts);
+                TemplateCheck.open(expected) == ValueType.Simple.TEXT ? Optional.empty() : single(parts);
         if (single.isPresent()) {
-            check.type(single.get())
-                    .ifPresent(type -> fits(single.get(), type, expected, place, found));
+            check.type(single.get()).ifPresent(type -> fits(single.get(), type, expected, place, found));
         } else {
             check.parts(parts);
             if (parsed) {
@@ -98,15 +88,8 @@ public final class Template {
         problems.addAll(found);
         return found.hasErrors()
                 ? Optional.empty()
-                : Optional.of(
-                        new Template(
-                                text,
-                                place,
-                                scope,
-                                expected instanceof ValueType.Secret,
-                                check.used(),
-                                single,
-                                parts));
+                : Optional.of(new Template(
+                        text, place, scope, expected instanceof ValueType.Secret, check.used(), single, parts));
     }
 
     private static Optional<TemplatePart.Name> single(List<TemplatePart> parts) {
@@ -125,50 +108,42 @@ public final class Template {
         ValueType wanted = TemplateCheck.open(expected);
         boolean list = given instanceof ValueType.ListType;
         boolean table = given instanceof ValueType.Table || given instanceof ValueType.MapType;
-        boolean fits =
-                given == ValueType.Simple.ANY
-                        || switch (wanted) {
-                            case ValueType.ListType _ -> list;
-                            case ValueType.Table _, ValueType.MapType _ -> table;
-                            case ValueType.Simple simple ->
-                                    simple == ValueType.Simple.ANY || (!list && !table);
-                            case ValueType.Choice _ -> !list && !table;
-                            case ValueType.Secret _ -> true;
-                        };
+        boolean fits = given == ValueType.Simple.ANY
+                || switch (wanted) {
+                    case ValueType.ListType _ -> list;
+                    case ValueType.Table _, ValueType.MapType _ -> table;
+                    case ValueType.Simple simple -> simple == ValueType.Simple.ANY || (!list && !table);
+                    case ValueType.Choice _ -> !list && !table;
+                    case ValueType.Secret _ -> true;
+                };
         if (!fits) {
-            Diagnostic error =
-                    Diagnostic.error(
-                                    TemplateErrorCode.WRONG_TYPE,
-                                    "`"
-                                            + name.path()
-                                            + "` is "
-                                            + TypeNames.name(given)
-                                            + ", but expected "
-                                            + TypeNames.name(wanted),
-                                    place.span(name.from(), name.to()))
-                            .label("this is " + TypeNames.name(given));
-            problems.add(
-                    table && wanted instanceof ValueType.ListType
-                            ? error.help(JinjaHints.AS_LIST)
-                            : error);
+            Diagnostic error = Diagnostic.error(
+                            TemplateErrorCode.WRONG_TYPE,
+                            "`"
+                                    + name.path()
+                                    + "` is "
+                                    + TypeNames.name(given)
+                                    + ", but expected "
+                                    + TypeNames.name(wanted),
+                            place.span(name.from(), name.to()))
+                    .label("this is " + TypeNames.name(given));
+            problems.add(table && wanted instanceof ValueType.ListType ? error.help(JinjaHints.AS_LIST) : error);
         }
     }
 
     private static void mustBeOneTag(
             String text, ValueType expected, EmbeddedPosition place, DiagnosticCollector problems) {
-        boolean structured =
-                switch (TemplateCheck.open(expected)) {
-                    case ValueType.ListType _, ValueType.Table _, ValueType.MapType _ -> true;
-                    case ValueType.Simple _, ValueType.Choice _, ValueType.Secret _ -> false;
-                };
+        boolean structured = switch (TemplateCheck.open(expected)) {
+            case ValueType.ListType _, ValueType.Table _, ValueType.MapType _ -> true;
+            case ValueType.Simple _, ValueType.Choice _, ValueType.Secret _ -> false;
+        };
         if (structured) {
-            problems.add(
-                    Diagnostic.error(
-                                    TemplateErrorCode.WRONG_TYPE,
-                                    "a template that mixes text and tags cannot produce "
-                                            + TypeNames.name(TemplateCheck.open(expected)),
-                                    place.span(0, text.length()))
-                            .help("write a single `{{name}}` tag, or list the items individually"));
+            problems.add(Diagnostic.error(
+                            TemplateErrorCode.WRONG_TYPE,
+                            "a template that mixes text and tags cannot produce "
+                                    + TypeNames.name(TemplateCheck.open(expected)),
+                            place.span(0, text.length()))
+                    .help("write a single `{{name}}` tag, or list the items individually"));
         }
     }
 
@@ -194,32 +169,23 @@ public final class Template {
     public EvaluationResult render(NameBindings bindings) {
         TemplateRendering rendering = new TemplateRendering(scope, bindings);
         try {
-            Optional<Value> value =
-                    single.isPresent()
-                            ? rendering.find(single.get(), List.of())
-                            : Optional.of(new Value.Text(renderer.fill(rendering)));
+            Optional<Value> value = single.isPresent()
+                    ? rendering.find(single.get(), List.of())
+                    : Optional.of(new Value.Text(renderer.fill(rendering)));
             if (!rendering.unknown().isEmpty() || value.isEmpty()) {
                 return new EvaluationResult.Unknown(rendering.unknown());
             }
-            boolean hidden =
-                    secret
-                            || rendering.secret()
-                            || names.values().stream()
-                                    .anyMatch(n -> n.type() instanceof ValueType.Secret);
+            boolean hidden = secret
+                    || rendering.secret()
+                    || names.values().stream().anyMatch(n -> n.type() instanceof ValueType.Secret);
             return new EvaluationResult.Known(hidden ? new Value.Secret(value.get()) : value.get());
         } catch (RenderFailure failure) {
             return new EvaluationResult.Failed(
-                    Diagnostic.error(
-                                    failure.code(),
-                                    failure.title(),
-                                    place.span(failure.from(), failure.to()))
+                    Diagnostic.error(failure.code(), failure.title(), place.span(failure.from(), failure.to()))
                             .help(failure.help()));
         } catch (MustacheException unexpected) {
             return new EvaluationResult.Failed(
-                    Diagnostic.error(
-                            TemplateErrorCode.UNFIT_VALUE,
-                            "this template could not be rendered",
-                            span()));
+                    Diagnostic.error(TemplateErrorCode.UNFIT_VALUE, "this template could not be rendered", span()));
         }
     }
 

@@ -41,8 +41,7 @@ final class TemplateCheck {
         for (TemplatePart part : parts) {
             switch (part) {
                 case TemplatePart.Literal _ -> {}
-                case TemplatePart.Value value ->
-                        type(value.name()).ifPresent(t -> text(value.name(), t));
+                case TemplatePart.Value value -> type(value.name()).ifPresent(t -> text(value.name(), t));
                 case TemplatePart.Section section -> section(section);
             }
         }
@@ -50,25 +49,24 @@ final class TemplateCheck {
 
     private void section(TemplatePart.Section section) {
         ValueType type = type(section.name()).map(TemplateCheck::open).orElse(ValueType.Simple.ANY);
-        Optional<ValueType> item =
-                switch (type) {
-                    case ValueType.Simple simple ->
-                            switch (simple) {
-                                case BOOL, NOTHING -> Optional.empty();
-                                case ANY -> Optional.of(ValueType.Simple.ANY);
-                                default -> {
-                                    notASection(section.name(), type);
-                                    yield Optional.of(ValueType.Simple.ANY);
-                                }
-                            };
-                    case ValueType.Choice _ -> {
+        Optional<ValueType> item = switch (type) {
+            case ValueType.Simple simple ->
+                switch (simple) {
+                    case BOOL, NOTHING -> Optional.empty();
+                    case ANY -> Optional.of(ValueType.Simple.ANY);
+                    default -> {
                         notASection(section.name(), type);
                         yield Optional.of(ValueType.Simple.ANY);
                     }
-                    case ValueType.ListType list -> Optional.of(list.of());
-                    case ValueType.Table _, ValueType.MapType _ -> Optional.of(type);
-                    case ValueType.Secret secret -> Optional.of(secret.of());
                 };
+            case ValueType.Choice _ -> {
+                notASection(section.name(), type);
+                yield Optional.of(ValueType.Simple.ANY);
+            }
+            case ValueType.ListType list -> Optional.of(list.of());
+            case ValueType.Table _, ValueType.MapType _ -> Optional.of(type);
+            case ValueType.Secret secret -> Optional.of(secret.of());
+        };
         boolean inner = item.isPresent() && !section.inverted();
         item.filter(_ -> inner).ifPresent(items::add);
         parts(section.parts());
@@ -78,53 +76,32 @@ final class TemplateCheck {
     }
 
     private void notASection(TemplatePart.Name name, ValueType type) {
-        problems.add(
-                error(
-                                TemplateErrorCode.NOT_A_SECTION,
-                                "`" + name.path() + "` cannot be used as a section",
-                                name)
-                        .label("this is " + TypeNames.name(type))
-                        .note("a section needs a list, a mapping or a boolean")
-                        .help("move the test to the task's `when`, or use a boolean variable"));
+        problems.add(error(TemplateErrorCode.NOT_A_SECTION, "`" + name.path() + "` cannot be used as a section", name)
+                .label("this is " + TypeNames.name(type))
+                .note("a section needs a list, a mapping or a boolean")
+                .help("move the test to the task's `when`, or use a boolean variable"));
     }
 
     private void text(TemplatePart.Name name, ValueType type) {
-        Optional<String> help =
-                switch (open(type)) {
-                    case ValueType.ListType _ ->
-                            Optional.of(
-                                    "iterate over it: `{{#"
-                                            + name.path()
-                                            + "}}{{.}} {{/"
-                                            + name.path()
-                                            + "}}`");
-                    case ValueType.Table _ ->
-                            Optional.of("select one of its values: `" + name.path() + ".…`");
-                    case ValueType.MapType fields ->
-                            Optional.of(
-                                    "select one of its fields: `"
-                                            + String.join(
-                                                    "`, `",
-                                                    fields.fields().keySet().stream()
-                                                            .map(f ->
-                                                                    name.isItem()
-                                                                            ? f
-                                                                            : name.path() + "." + f)
-                                                            .toList())
-                                            + "`");
-                    case ValueType.Simple simple when simple == ValueType.Simple.NOTHING ->
-                            Optional.of("give it a value");
-                    case ValueType.Simple _, ValueType.Choice _, ValueType.Secret _ ->
-                            Optional.empty();
-                };
-        help.ifPresent(h ->
-                problems.add(
-                        error(
-                                        TemplateErrorCode.NOT_TEXT,
-                                        "`" + name.path() + "` cannot be rendered as a string",
-                                        name)
-                                .label("this is " + TypeNames.name(open(type)))
-                                .help(h)));
+        Optional<String> help = switch (open(type)) {
+            case ValueType.ListType _ ->
+                Optional.of("iterate over it: `{{#" + name.path() + "}}{{.}} {{/" + name.path() + "}}`");
+            case ValueType.Table _ -> Optional.of("select one of its values: `" + name.path() + ".…`");
+            case ValueType.MapType fields ->
+                Optional.of("select one of its fields: `"
+                        + String.join(
+                                "`, `",
+                                fields.fields().keySet().stream()
+                                        .map(f -> name.isItem() ? f : name.path() + "." + f)
+                                        .toList())
+                        + "`");
+            case ValueType.Simple simple when simple == ValueType.Simple.NOTHING -> Optional.of("give it a value");
+            case ValueType.Simple _, ValueType.Choice _, ValueType.Secret _ -> Optional.empty();
+        };
+        help.ifPresent(h -> problems.add(
+                error(TemplateErrorCode.NOT_TEXT, "`" + name.path() + "` cannot be rendered as a string", name)
+                        .label("this is " + TypeNames.name(open(type)))
+                        .help(h)));
     }
 
     /** Returns the type of a name in the current section; empty if an error was reported. */
@@ -134,12 +111,11 @@ final class TemplateCheck {
         }
         if (name.isItem()) {
             if (items.isEmpty()) {
-                problems.add(
-                        error(
-                                        TemplateErrorCode.UNKNOWN_NAME,
-                                        "`.` refers to the current item, but there is no enclosing list section",
-                                        name)
-                                .help("write it inside `{{#list}}…{{/list}}`"));
+                problems.add(error(
+                                TemplateErrorCode.UNKNOWN_NAME,
+                                "`.` refers to the current item, but there is no enclosing list section",
+                                name)
+                        .help("write it inside `{{#list}}…{{/list}}`"));
                 return Optional.empty();
             }
             return Optional.of(items.getLast());
@@ -184,30 +160,26 @@ final class TemplateCheck {
                 known.addAll(fields.fields().keySet());
             }
         }
-        Diagnostic error =
-                error(
-                                TemplateErrorCode.UNKNOWN_NAME,
-                                scope.isNamespace(words.getFirst()) && words.size() == 1
-                                        ? "`" + name.path() + "` is a namespace, not a variable"
-                                        : "undefined variable `" + name.path() + "`",
-                                name)
-                        .label("not declared");
+        Diagnostic error = error(
+                        TemplateErrorCode.UNKNOWN_NAME,
+                        scope.isNamespace(words.getFirst()) && words.size() == 1
+                                ? "`" + name.path() + "` is a namespace, not a variable"
+                                : "undefined variable `" + name.path() + "`",
+                        name)
+                .label("not declared");
         Optional<String> instead = AnsibleVariableHints.instead(words.getFirst());
         if (instead.isPresent()) {
             problems.add(error.help(instead.get()));
             return;
         }
         if (known.contains(name.path())) {
-            problems.add(
-                    error.note(
-                                    "a dot selects a field, so a key that contains dots cannot be referenced")
-                            .help(
-                                    "use a list, `- {name: a.b, value: 1}`, and iterate over it: `{{#list}}{{name}} = {{value}}{{/list}}`"));
+            problems.add(error.note("a dot selects a field, so a key that contains dots cannot be referenced")
+                    .help("use a list, `- {name: a.b, value: 1}`, and iterate over it: `{{#list}}{{name}} ="
+                            + " {{value}}{{/list}}`"));
             return;
         }
         Optional<String> guess =
-                DidYouMean.closest(name.path(), known)
-                        .or(() -> DidYouMean.closest(words.getFirst(), known));
+                DidYouMean.closest(name.path(), known).or(() -> DidYouMean.closest(words.getFirst(), known));
         if (guess.isPresent()) {
             problems.add(error.help("did you mean `" + guess.get() + "`?"));
             return;
@@ -216,9 +188,8 @@ final class TemplateCheck {
                 known.stream().filter(n -> n.startsWith(words.getFirst() + ".")).toList();
         problems.add(
                 inside.isEmpty()
-                        ? error.help(
-                                AnsibleVariableHints.insteadOfFact(words.getFirst())
-                                        .orElse("declare it under `vars`, or pass it with `-e`"))
+                        ? error.help(AnsibleVariableHints.insteadOfFact(words.getFirst())
+                                .orElse("declare it under `vars`, or pass it with `-e`"))
                         : error.help("available: `" + String.join("`, `", inside) + "`"));
     }
 
@@ -240,46 +211,33 @@ final class TemplateCheck {
     private static Optional<ValueType> step(ValueType type, String field) {
         return switch (type) {
             case ValueType.MapType fields ->
-                    Optional.ofNullable(fields.fields().get(field))
-                            .or(() ->
-                                    fields.open()
-                                            ? Optional.of(ValueType.Simple.ANY)
-                                            : Optional.empty());
+                Optional.ofNullable(fields.fields().get(field))
+                        .or(() -> fields.open() ? Optional.of(ValueType.Simple.ANY) : Optional.empty());
             case ValueType.Table table -> Optional.of(table.of());
             case ValueType.Simple simple ->
-                    switch (simple) {
-                        case ANY -> Optional.of(simple);
-                        case VERSION ->
-                                VERSION_PARTS.contains(field)
-                                        ? Optional.of(ValueType.Simple.INT)
-                                        : Optional.empty();
-                        default -> Optional.empty();
-                    };
+                switch (simple) {
+                    case ANY -> Optional.of(simple);
+                    case VERSION ->
+                        VERSION_PARTS.contains(field) ? Optional.of(ValueType.Simple.INT) : Optional.empty();
+                    default -> Optional.empty();
+                };
             case ValueType.ListType _, ValueType.Choice _, ValueType.Secret _ -> Optional.empty();
         };
     }
 
     private void unknownField(TemplatePart.Name name, ValueType type, String field) {
         if (!(type instanceof ValueType.MapType fields)) {
-            Diagnostic error =
-                    error(
-                            TemplateErrorCode.UNKNOWN_FIELD,
-                            TypeNames.name(type) + " has no field `" + field + "`",
-                            name);
-            problems.add(
-                    type instanceof ValueType.ListType ? error.help(JinjaHints.THROUGH_LIST) : error);
+            Diagnostic error = error(
+                    TemplateErrorCode.UNKNOWN_FIELD, TypeNames.name(type) + " has no field `" + field + "`", name);
+            problems.add(type instanceof ValueType.ListType ? error.help(JinjaHints.THROUGH_LIST) : error);
             return;
         }
-        problems.add(
-                error(TemplateErrorCode.UNKNOWN_FIELD, "there is no field `" + field + "`", name)
-                        .help(
-                                DidYouMean.closest(field, fields.fields().keySet())
-                                        .map(f -> "did you mean `" + f + "`?")
-                                        .orElse(
-                                                "available fields: `"
-                                                        + String.join(
-                                                                "`, `", fields.fields().keySet())
-                                                        + "`")));
+        problems.add(error(TemplateErrorCode.UNKNOWN_FIELD, "there is no field `" + field + "`", name)
+                .help(DidYouMean.closest(field, fields.fields().keySet())
+                        .map(f -> "did you mean `" + f + "`?")
+                        .orElse("available fields: `"
+                                + String.join("`, `", fields.fields().keySet())
+                                + "`")));
     }
 
     /** Unwraps a secret type. */

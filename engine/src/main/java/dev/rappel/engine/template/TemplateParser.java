@@ -29,8 +29,7 @@ final class TemplateParser {
 
     private static final int MAX_NAME_LENGTH = 200;
 
-    private static final Pattern NAME =
-            Pattern.compile("\\.|[A-Za-z_][A-Za-z0-9_-]*(?:\\.[A-Za-z0-9_-]+)*");
+    private static final Pattern NAME = Pattern.compile("\\.|[A-Za-z_][A-Za-z0-9_-]*(?:\\.[A-Za-z0-9_-]+)*");
 
     private final String text;
     private final EmbeddedPosition place;
@@ -81,13 +80,12 @@ final class TemplateParser {
         }
         while (open.size() > 1) {
             Open section = open.pop();
-            problems.add(
-                    error(
-                                    TemplateErrorCode.UNCLOSED_SECTION,
-                                    "the section `" + section.name.path() + "` is never closed",
-                                    section.name.from(),
-                                    section.name.to())
-                            .help("write `{{/" + section.name.path() + "}}` to close it"));
+            problems.add(error(
+                            TemplateErrorCode.UNCLOSED_SECTION,
+                            "the section `" + section.name.path() + "` is never closed",
+                            section.name.from(),
+                            section.name.to())
+                    .help("write `{{/" + section.name.path() + "}}` to close it"));
             close(section);
         }
         return open.element().parts;
@@ -98,10 +96,7 @@ final class TemplateParser {
         char sign = after < text.length() ? text.charAt(after) : ' ';
         boolean triple = sign == '{' && delimiters.areDefault();
         boolean known = triple || "#^/!>&=<$".indexOf(sign) >= 0;
-        String close =
-                triple
-                        ? "}" + delimiters.close()
-                        : sign == '=' ? "=" + delimiters.close() : delimiters.close();
+        String close = triple ? "}" + delimiters.close() : sign == '=' ? "=" + delimiters.close() : delimiters.close();
         int inner = known ? after + 1 : after;
         int end = closing(close, inner);
         int next = sign == '!' || sign == '=' ? -1 : text.indexOf(delimiters.open(), inner);
@@ -111,8 +106,7 @@ final class TemplateParser {
             return Optional.empty();
         }
         String content = text.substring(inner, end);
-        return Optional.of(
-                new Tag(known ? sign : ' ', start, end + close.length(), inner, content));
+        return Optional.of(new Tag(known ? sign : ' ', start, end + close.length(), inner, content));
     }
 
     /**
@@ -134,16 +128,14 @@ final class TemplateParser {
         if (next > start + delimiters.open().length()) {
             stop = Math.min(stop, next);
         }
-        problems.add(
-                error(
-                                TemplateErrorCode.UNCLOSED_TAG,
-                                "this tag is never closed",
-                                start,
-                                Math.max(stop, start + delimiters.open().length()))
-                        .help(
-                                "write `"
-                                        + close
-                                        + "` after the name; for a literal `{{`, change the delimiters: `{{=<% %>=}}`"));
+        problems.add(error(
+                        TemplateErrorCode.UNCLOSED_TAG,
+                        "this tag is never closed",
+                        start,
+                        Math.max(stop, start + delimiters.open().length()))
+                .help("write `"
+                        + close
+                        + "` after the name; for a literal `{{`, change the delimiters: `{{=<% %>=}}`"));
         unclosed++;
     }
 
@@ -157,10 +149,7 @@ final class TemplateParser {
             case '>', '<', '$' -> refusePartial(tag);
             case '/' -> end(tag);
             case '#', '^' ->
-                    name(tag)
-                            .ifPresentOrElse(
-                                    n -> open(n, tag.sigil == '^'),
-                                    () -> open(broken(tag), tag.sigil == '^'));
+                name(tag).ifPresentOrElse(n -> open(n, tag.sigil == '^'), () -> open(broken(tag), tag.sigil == '^'));
             default -> name(tag).ifPresent(n -> add(new TemplatePart.Value(n)));
         }
     }
@@ -174,12 +163,8 @@ final class TemplateParser {
 
     private void open(TemplatePart.Name name, boolean inverted) {
         if (open.size() == MAX_DEPTH + 1) {
-            problems.add(
-                    error(
-                            TemplateErrorCode.TOO_DEEP,
-                            "more than " + MAX_DEPTH + " nested sections",
-                            name.from(),
-                            name.to()));
+            problems.add(error(
+                    TemplateErrorCode.TOO_DEEP, "more than " + MAX_DEPTH + " nested sections", name.from(), name.to()));
         }
         open.push(new Open(name, inverted, new ArrayList<>()));
     }
@@ -191,26 +176,20 @@ final class TemplateParser {
             close(open.pop());
             return;
         }
-        Diagnostic error =
-                error(
-                        TemplateErrorCode.STRAY_END,
-                        open.size() == 1
-                                ? "this closes a section that was never opened"
-                                : "this closes `"
-                                        + name
-                                        + "`, but the open section is `"
-                                        + section.name.path()
-                                        + "`",
-                        tag.from,
-                        tag.to);
+        Diagnostic error = error(
+                TemplateErrorCode.STRAY_END,
+                open.size() == 1
+                        ? "this closes a section that was never opened"
+                        : "this closes `" + name + "`, but the open section is `" + section.name.path() + "`",
+                tag.from,
+                tag.to);
         if (open.size() > 1) {
-            error =
-                    error.related(
-                            place.span(section.name.from(), section.name.to()), "opened here");
+            error = error.related(place.span(section.name.from(), section.name.to()), "opened here");
         }
         problems.add(error);
-        boolean outer =
-                open.stream().limit(open.size() - 1L).anyMatch(o -> o.name.path().equals(name));
+        boolean outer = open.stream()
+                .limit(open.size() - 1L)
+                .anyMatch(o -> o.name.path().equals(name));
         boolean found = open.size() == 1;
         while (!found) {
             Open inner = open.pop();
@@ -233,22 +212,15 @@ final class TemplateParser {
         TagDelimiters.read(tag.content)
                 .ifPresentOrElse(
                         changed -> delimiters = changed,
-                        () ->
-                                problems.add(
-                                        error(
-                                                        TemplateErrorCode.BAD_DELIMITERS,
-                                                        "invalid delimiters",
-                                                        tag.from,
-                                                        tag.to)
-                                                .help(
-                                                        "write two delimiters separated by a space: `{{=<% %>=}}`")));
+                        () -> problems.add(
+                                error(TemplateErrorCode.BAD_DELIMITERS, "invalid delimiters", tag.from, tag.to)
+                                        .help("write two delimiters separated by a space: `{{=<% %>=}}`")));
     }
 
     private void refusePartial(Tag tag) {
-        problems.add(
-                error(TemplateErrorCode.PARTIAL, "partials are not supported", tag.from, tag.to)
-                        .note("a template must be self-contained so that it can be checked")
-                        .help("inline the text, or put it in a variable"));
+        problems.add(error(TemplateErrorCode.PARTIAL, "partials are not supported", tag.from, tag.to)
+                .note("a template must be self-contained so that it can be checked")
+                .help("inline the text, or put it in a variable"));
     }
 
     static boolean isName(String text) {
@@ -261,10 +233,7 @@ final class TemplateParser {
         if (isName(name)) {
             return Optional.of(new TemplatePart.Name(name, from, from + name.length()));
         }
-        SourceSpan span =
-                name.isEmpty()
-                        ? place.span(tag.from, tag.to)
-                        : place.span(from, from + name.length());
+        SourceSpan span = name.isEmpty() ? place.span(tag.from, tag.to) : place.span(from, from + name.length());
         problems.add(JinjaHints.in(name, span));
         return Optional.empty();
     }
@@ -275,8 +244,7 @@ final class TemplateParser {
         }
         String piece = text.substring(from, to);
         if (delimiters.areDefault()) {
-            JinjaHints.inText(
-                    piece, (start, end) -> place.span(from + start, from + end), problems);
+            JinjaHints.inText(piece, (start, end) -> place.span(from + start, from + end), problems);
         }
         add(new TemplatePart.Literal(piece));
     }

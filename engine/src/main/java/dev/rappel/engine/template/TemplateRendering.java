@@ -47,28 +47,25 @@ final class TemplateRendering {
         if (item.isPresent()) {
             return Optional.of(walk(name, item.get(), name.words()));
         }
-        NameScope.Resolved reached =
-                scope.resolve(name.path())
-                        .orElseThrow(() ->
-                                new RenderFailure(
-                                        TemplateErrorCode.NO_VALUE,
-                                        name,
-                                        "there is no `" + name.path() + "` here",
-                                        "the items of this section have no such field"));
+        NameScope.Resolved reached = scope.resolve(name.path())
+                .orElseThrow(() -> new RenderFailure(
+                        TemplateErrorCode.NO_VALUE,
+                        name,
+                        "there is no `" + name.path() + "` here",
+                        "the items of this section have no such field"));
         String declared = reached.declared().name();
         return switch (bindings.find(declared)) {
-            case NameBindings.Known(Value value) ->
-                    Optional.of(walk(name, value, reached.fields()));
+            case NameBindings.Known(Value value) -> Optional.of(walk(name, value, reached.fields()));
             case NameBindings.Unknown() -> {
                 unknown.add(declared);
                 yield Optional.empty();
             }
             case NameBindings.Absent() ->
-                    throw new RenderFailure(
-                            TemplateErrorCode.NO_VALUE,
-                            name,
-                            "`" + declared + "` has no value here",
-                            "define it for this host, or for all hosts in the play's `defaults`");
+                throw new RenderFailure(
+                        TemplateErrorCode.NO_VALUE,
+                        name,
+                        "`" + declared + "` has no value here",
+                        "define it for this host, or for all hosts in the play's `defaults`");
         };
     }
 
@@ -77,8 +74,9 @@ final class TemplateRendering {
      * false.
      */
     Optional<Value> condition(TemplatePart.Name name, List<Value> items) {
-        boolean others =
-                !name.isItem() && scope.resolve(name.path()).isEmpty() && item(name, items).isEmpty();
+        boolean others = !name.isItem()
+                && scope.resolve(name.path()).isEmpty()
+                && item(name, items).isEmpty();
         return others ? Optional.of(new Value.Bool(false)) : find(name, items);
     }
 
@@ -104,10 +102,9 @@ final class TemplateRendering {
 
     private static RenderFailure missing(TemplatePart.Name name, String field, Value around) {
         String first = name.words().getFirst();
-        boolean skipped =
-                around instanceof Value.MapValue(var fields)
-                        && fields.get("skipped") instanceof Value.Bool(boolean truth, String _)
-                        && truth;
+        boolean skipped = around instanceof Value.MapValue(var fields)
+                && fields.get("skipped") instanceof Value.Bool(boolean truth, String _)
+                && truth;
         return skipped
                 ? new RenderFailure(
                         TemplateErrorCode.NO_VALUE,
@@ -124,8 +121,9 @@ final class TemplateRendering {
     private static Optional<Value> field(Value value, String field) {
         return switch (value) {
             case Value.MapValue fields -> Optional.ofNullable(fields.fields().get(field));
-            case Value.Scalar scalar when TemplateCheck.VERSION_PARTS.contains(field) ->
-                    VersionNumber.parse(scalar.written()).map(v -> part(v, field));
+            case Value.Scalar scalar
+            when TemplateCheck.VERSION_PARTS.contains(field) ->
+                VersionNumber.parse(scalar.written()).map(v -> part(v, field));
             default -> Optional.empty();
         };
     }
@@ -152,11 +150,11 @@ final class TemplateRendering {
         return switch (opened(value)) {
             case Value.Scalar scalar -> scalar.written();
             case Value.Nothing _ ->
-                    throw new RenderFailure(
-                            TemplateErrorCode.NO_VALUE,
-                            name,
-                            "`" + name.path() + "` is null",
-                            "give it a value; use `''` for an empty string");
+                throw new RenderFailure(
+                        TemplateErrorCode.NO_VALUE,
+                        name,
+                        "`" + name.path() + "` is null",
+                        "give it a value; use `''` for an empty string");
             case Value.ListValue _ -> throw notText(name, "a list");
             case Value.MapValue _ -> throw notText(name, "a mapping");
             case Value.Secret inner -> text(name, inner);
@@ -184,14 +182,13 @@ final class TemplateRendering {
                 items.items().forEach(item -> all.add(Optional.of(item)));
                 yield Collections.unmodifiableList(all);
             }
-            case Value.MapValue fields ->
-                    fields.fields().isEmpty() ? List.of() : List.of(Optional.of(fields));
+            case Value.MapValue fields -> fields.fields().isEmpty() ? List.of() : List.of(Optional.of(fields));
             case Value.Scalar _ ->
-                    throw new RenderFailure(
-                            TemplateErrorCode.UNFIT_VALUE,
-                            name,
-                            "`" + name.path() + "` cannot be used as a section",
-                            "a section needs a list, a mapping or a boolean");
+                throw new RenderFailure(
+                        TemplateErrorCode.UNFIT_VALUE,
+                        name,
+                        "`" + name.path() + "` cannot be used as a section",
+                        "a section needs a list, a mapping or a boolean");
             case Value.Secret inner -> iterations(name, inner);
         };
     }

@@ -37,15 +37,13 @@ public final class AllowedCharacters {
     }
 
     private static Diagnostic control(int c, SourceSpan span) {
-        return Diagnostic.error(
-                        SourceErrorCode.CONTROL_CHARACTER, "control character " + name(c), span)
+        return Diagnostic.error(SourceErrorCode.CONTROL_CHARACTER, "control character " + name(c), span)
                 .label("not allowed in a text file")
                 .help("delete it, or write it in a double-quoted YAML string as " + escape(c));
     }
 
     private static Diagnostic hidden(int c, SourceSpan span) {
-        return Diagnostic.error(
-                        SourceErrorCode.HIDDEN_CHARACTER, "invisible character " + name(c), span)
+        return Diagnostic.error(SourceErrorCode.HIDDEN_CHARACTER, "invisible character " + name(c), span)
                 .label("the character is here")
                 .note("it makes the file look different from what a program reads")
                 .help("delete it, or write it in a double-quoted YAML string as " + escape(c));
@@ -100,8 +98,6 @@ public final class AllowedCharacters {
     private static String escape(int c) {
         return c <= 0xff
                 ? String.format(Locale.ROOT, "\\x%02X", c)
-                : c <= 0xffff
-                        ? String.format(Locale.ROOT, "\\u%04X", c)
-                        : String.format(Locale.ROOT, "\\U%08X", c);
+                : c <= 0xffff ? String.format(Locale.ROOT, "\\u%04X", c) : String.format(Locale.ROOT, "\\U%08X", c);
     }
 }

@@ -29,9 +29,7 @@ public final class CodeExplanations {
         }
         String path = "/dev/rappel/engine/explain/" + name + ".md";
         try (InputStream in = CodeExplanations.class.getResourceAsStream(path)) {
-            return in == null
-                    ? Optional.empty()
-                    : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

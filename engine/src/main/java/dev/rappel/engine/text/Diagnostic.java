@@ -41,46 +41,21 @@ public record Diagnostic(
     }
 
     public static Diagnostic error(DiagnosticCode code, String title, SourceSpan span) {
-        return new Diagnostic(
-                Severity.ERROR,
-                code,
-                title,
-                Optional.of(span),
-                "",
-                List.of(),
-                List.of(),
-                List.of());
+        return new Diagnostic(Severity.ERROR, code, title, Optional.of(span), "", List.of(), List.of(), List.of());
     }
 
     public static Diagnostic warning(DiagnosticCode code, String title, SourceSpan span) {
-        return new Diagnostic(
-                Severity.WARNING,
-                code,
-                title,
-                Optional.of(span),
-                "",
-                List.of(),
-                List.of(),
-                List.of());
+        return new Diagnostic(Severity.WARNING, code, title, Optional.of(span), "", List.of(), List.of(), List.of());
     }
 
     /** Creates an error without a source location. */
     public static Diagnostic error(DiagnosticCode code, String title) {
-        return new Diagnostic(
-                Severity.ERROR, code, title, Optional.empty(), "", List.of(), List.of(), List.of());
+        return new Diagnostic(Severity.ERROR, code, title, Optional.empty(), "", List.of(), List.of(), List.of());
     }
 
     /** Creates a warning without a source location. */
     public static Diagnostic warning(DiagnosticCode code, String title) {
-        return new Diagnostic(
-                Severity.WARNING,
-                code,
-                title,
-                Optional.empty(),
-                "",
-                List.of(),
-                List.of(),
-                List.of());
+        return new Diagnostic(Severity.WARNING, code, title, Optional.empty(), "", List.of(), List.of(), List.of());
     }
 
     /** Returns a copy with warning severity. */
@@ -95,8 +70,7 @@ public record Diagnostic(
 
     /** Returns a copy with a different location. */
     public Diagnostic at(SourceSpan location) {
-        return new Diagnostic(
-                severity, code, title, Optional.of(location), label, related, notes, helps);
+        return new Diagnostic(severity, code, title, Optional.of(location), label, related, notes, helps);
     }
 
     public Diagnostic label(String text) {
@@ -105,24 +79,15 @@ public record Diagnostic(
 
     public Diagnostic related(SourceSpan location, String text) {
         return new Diagnostic(
-                severity,
-                code,
-                title,
-                span,
-                label,
-                added(related, new Related(location, text)),
-                notes,
-                helps);
+                severity, code, title, span, label, added(related, new Related(location, text)), notes, helps);
     }
 
     public Diagnostic note(String text) {
-        return new Diagnostic(
-                severity, code, title, span, label, related, added(notes, text), helps);
+        return new Diagnostic(severity, code, title, span, label, related, added(notes, text), helps);
     }
 
     public Diagnostic help(String text) {
-        return new Diagnostic(
-                severity, code, title, span, label, related, notes, added(helps, text));
+        return new Diagnostic(severity, code, title, span, label, related, notes, added(helps, text));
     }
 
     private static <T> List<T> added(List<T> list, T last) {

@@ -43,20 +43,17 @@ public final class DiagnosticCollector {
      * position.
      */
     public List<Diagnostic> sorted() {
-        List<String> files =
-                found.stream()
-                        .flatMap(d -> d.span().stream())
-                        .map(s -> s.source().name())
-                        .distinct()
-                        .toList();
+        List<String> files = found.stream()
+                .flatMap(d -> d.span().stream())
+                .map(s -> s.source().name())
+                .distinct()
+                .toList();
         return found.stream()
                 .distinct()
-                .sorted(
-                        Comparator.<Diagnostic>comparingInt(d ->
-                                        d.span()
-                                                .map(s -> files.indexOf(s.source().name()))
-                                                .orElse(-1))
-                                .thenComparingInt(d -> d.span().map(SourceSpan::start).orElse(0)))
+                .sorted(Comparator.<Diagnostic>comparingInt(d -> d.span()
+                                .map(s -> files.indexOf(s.source().name()))
+                                .orElse(-1))
+                        .thenComparingInt(d -> d.span().map(SourceSpan::start).orElse(0)))
                 .toList();
     }
 }

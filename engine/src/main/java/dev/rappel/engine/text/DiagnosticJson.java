@@ -22,9 +22,7 @@ public final class DiagnosticJson {
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
             json.writeStartObject();
             json.writeStringField("code", diagnostic.code().id());
-            json.writeStringField(
-                    "severity",
-                    diagnostic.severity() == Diagnostic.Severity.ERROR ? "error" : "warning");
+            json.writeStringField("severity", diagnostic.severity() == Diagnostic.Severity.ERROR ? "error" : "warning");
             json.writeStringField("title", diagnostic.title());
             if (diagnostic.span().isPresent()) {
                 writeLocation(json, diagnostic.span().get());
@@ -56,8 +54,7 @@ public final class DiagnosticJson {
         json.writeNumberField("endColumn", source.column(span.end()));
     }
 
-    private static void writeStrings(JsonGenerator json, String name, List<String> texts)
-            throws IOException {
+    private static void writeStrings(JsonGenerator json, String name, List<String> texts) throws IOException {
         json.writeArrayFieldStart(name);
         for (String text : texts) {
             json.writeString(text);

@@ -32,13 +32,11 @@ public final class DiagnosticPrinter {
     /** Formats one diagnostic; every line ends with LF. */
     public String print(Diagnostic diagnostic) {
         boolean error = diagnostic.severity() == Diagnostic.Severity.ERROR;
-        TerminalCapabilities.Ink ink =
-                error ? TerminalCapabilities.Ink.ERROR : TerminalCapabilities.Ink.WARNING;
+        TerminalCapabilities.Ink ink = error ? TerminalCapabilities.Ink.ERROR : TerminalCapabilities.Ink.WARNING;
         List<String> out = new ArrayList<>();
-        out.add(
-                terminal.paint(ink, (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
-                        + terminal.paint(
-                                TerminalCapabilities.Ink.BOLD, ": " + oneLine(diagnostic.title())));
+        out.add(terminal.paint(
+                        ink, (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
+                + terminal.paint(TerminalCapabilities.Ink.BOLD, ": " + oneLine(diagnostic.title())));
         int gutter = gutter(diagnostic);
         diagnostic.span().ifPresent(span -> addSnippets(diagnostic, span, ink, gutter, out));
         List<String> notes = new ArrayList<>();
@@ -55,50 +53,38 @@ public final class DiagnosticPrinter {
 
     /** Returns a summary like {@code 3 errors and 1 warning in 2 files}. */
     public static String summary(List<Diagnostic> diagnostics) {
-        long errors =
-                diagnostics.stream().filter(d -> d.severity() == Diagnostic.Severity.ERROR).count();
+        long errors = diagnostics.stream()
+                .filter(d -> d.severity() == Diagnostic.Severity.ERROR)
+                .count();
         long warnings = diagnostics.size() - errors;
-        long files =
-                diagnostics.stream()
-                        .flatMap(d -> d.span().stream())
-                        .map(s -> s.source().name())
-                        .distinct()
-                        .count();
-        String count =
-                errors == 0
-                        ? QuantityText.count(warnings, "warning")
-                        : warnings == 0
-                                ? QuantityText.count(errors, "error")
-                                : QuantityText.count(errors, "error")
-                                        + " and "
-                                        + QuantityText.count(warnings, "warning");
+        long files = diagnostics.stream()
+                .flatMap(d -> d.span().stream())
+                .map(s -> s.source().name())
+                .distinct()
+                .count();
+        String count = errors == 0
+                ? QuantityText.count(warnings, "warning")
+                : warnings == 0
+                        ? QuantityText.count(errors, "error")
+                        : QuantityText.count(errors, "error") + " and " + QuantityText.count(warnings, "warning");
         return files == 0 ? count : count + " in " + QuantityText.count(files, "file");
     }
 
     private void addSnippets(
-            Diagnostic diagnostic,
-            SourceSpan span,
-            TerminalCapabilities.Ink ink,
-            int gutter,
-            List<String> out) {
+            Diagnostic diagnostic, SourceSpan span, TerminalCapabilities.Ink ink, int gutter, List<String> out) {
         Map<SourceText, List<SourceSnippet.Mark>> bySource = new LinkedHashMap<>();
         bySource.computeIfAbsent(span.source(), s -> new ArrayList<>())
                 .add(new SourceSnippet.Mark(span, '^', oneLine(diagnostic.label()), ink));
         for (Diagnostic.Related other : diagnostic.related()) {
             bySource.computeIfAbsent(other.span().source(), s -> new ArrayList<>())
-                    .add(
-                            new SourceSnippet.Mark(
-                                    other.span(),
-                                    '-',
-                                    oneLine(other.label()),
-                                    TerminalCapabilities.Ink.RELATED));
+                    .add(new SourceSnippet.Mark(
+                            other.span(), '-', oneLine(other.label()), TerminalCapabilities.Ink.RELATED));
         }
         bySource.forEach((source, marks) -> {
             String arrow = source == span.source() ? "-->" : ":::";
-            out.add(
-                    terminal.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + arrow)
-                            + " "
-                            + terminal.safe(marks.getFirst().span().at()));
+            out.add(terminal.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + arrow)
+                    + " "
+                    + terminal.safe(marks.getFirst().span().at()));
             out.addAll(new SourceSnippet(source, marks, gutter, terminal).lines());
         });
     }
@@ -118,19 +104,12 @@ public final class DiagnosticPrinter {
 
     private List<String> note(String kind, String text, int gutter) {
         List<String> lines = new ArrayList<>();
-        String head =
-                " ".repeat(gutter)
-                        + " "
-                        + terminal.paint(TerminalCapabilities.Ink.FRAME, "=")
-                        + " ";
+        String head = " ".repeat(gutter) + " " + terminal.paint(TerminalCapabilities.Ink.FRAME, "=") + " ";
         String more = " ".repeat(gutter + 3 + kind.length() + 2);
         for (String line : terminal.safe(text).split("\n", -1)) {
             lines.add(
                     lines.isEmpty()
-                            ? head
-                                    + terminal.paint(TerminalCapabilities.Ink.BOLD, kind)
-                                    + ": "
-                                    + line
+                            ? head + terminal.paint(TerminalCapabilities.Ink.BOLD, kind) + ": " + line
                             : more + line);
         }
         return lines;

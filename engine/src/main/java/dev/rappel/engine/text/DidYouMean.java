@@ -49,11 +49,10 @@ public final class DidYouMean {
         List<String> found = closest(wrong, names, 2);
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "did you mean "
-                                + String.join(
-                                        " or ", found.stream().map(n -> "`" + n + "`").toList())
-                                + "?");
+                : Optional.of("did you mean "
+                        + String.join(
+                                " or ", found.stream().map(n -> "`" + n + "`").toList())
+                        + "?");
     }
 
     /** Rejects short names that are within the distance limit but have little in common. */
@@ -83,10 +82,7 @@ public final class DidYouMean {
             for (int j = 1; j <= b.length(); j++) {
                 int change = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
                 row[j] = Math.min(Math.min(row[j - 1], last[j]) + 1, last[j - 1] + change);
-                if (i > 1
-                        && j > 1
-                        && a.charAt(i - 1) == b.charAt(j - 2)
-                        && a.charAt(i - 2) == b.charAt(j - 1)) {
+                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
                     row[j] = Math.min(row[j], older[j - 2] + 1);
                 }
                 best = Math.min(best, row[j]);

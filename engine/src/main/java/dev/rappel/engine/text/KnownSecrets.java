@@ -34,12 +34,11 @@ public final class KnownSecrets {
      * Returns a masked copy of a failure, whose evidence may contain secrets from program output.
      */
     public Failure mask(Failure failure) {
-        Failure masked =
-                Failure.of(failure.kind(), mask(failure.what()))
-                        .reason(failure.reason())
-                        .why(mask(failure.why()))
-                        .help(mask(failure.help()))
-                        .evidence(failure.evidence().stream().map(this::mask).toList());
+        Failure masked = Failure.of(failure.kind(), mask(failure.what()))
+                .reason(failure.reason())
+                .why(mask(failure.why()))
+                .help(mask(failure.help()))
+                .evidence(failure.evidence().stream().map(this::mask).toList());
         return failure.getCause() == null ? masked : masked.cause(failure.getCause());
     }
 }

@@ -34,9 +34,7 @@ public final class QuantityText {
             unit++;
         }
         String number = String.format(Locale.ROOT, "%.1f", amount);
-        return (number.endsWith(".0") ? number.substring(0, number.length() - 2) : number)
-                + " "
-                + units[unit];
+        return (number.endsWith(".0") ? number.substring(0, number.length() - 2) : number) + " " + units[unit];
     }
 
     /** Formats a count with its noun: {@code 1 error}, {@code 3 errors}. */

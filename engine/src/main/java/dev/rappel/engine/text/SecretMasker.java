@@ -20,15 +20,14 @@ public final class SecretMasker {
     private final Pattern secrets;
 
     public SecretMasker(Collection<String> secrets) {
-        List<String> pieces =
-                secrets.stream()
-                        .flatMap(s -> Stream.concat(Stream.of(s), s.lines()))
-                        .map(String::strip)
-                        .filter(s -> s.length() >= MIN_LENGTH)
-                        .distinct()
-                        .sorted(Comparator.comparingInt(String::length).reversed())
-                        .map(Pattern::quote)
-                        .toList();
+        List<String> pieces = secrets.stream()
+                .flatMap(s -> Stream.concat(Stream.of(s), s.lines()))
+                .map(String::strip)
+                .filter(s -> s.length() >= MIN_LENGTH)
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .toList();
         // Longest first: a secret that contains another one is masked as a whole.
         this.secrets = Pattern.compile(pieces.isEmpty() ? "(?!)" : String.join("|", pieces));
     }

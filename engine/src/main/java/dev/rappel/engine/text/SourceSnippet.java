@@ -76,8 +76,7 @@ final class SourceSnippet {
 
     private void line(int number, List<Mark> lineMarks, @Nullable Mark box, List<String> out) {
         int start = source.lineStart(number);
-        SourceLineLayout cells =
-                new SourceLineLayout(source, start, source.lineText(number), terminal);
+        SourceLineLayout cells = new SourceLineLayout(source, start, source.lineText(number), terminal);
         boolean inBox = box != null && number >= box.firstLine() && number <= box.lastLine();
         String bar = box == null ? "" : "  ";
         String side = bar;
@@ -88,15 +87,11 @@ final class SourceSnippet {
         int focus =
                 lineMarks.isEmpty() ? 0 : cells.column(lineMarks.getFirst().span.start() - start);
         Window window = Window.of(cells.width(), focus, available, terminal);
-        out.add(
-                frame(
-                        Integer.toString(number),
-                        "|",
-                        side + window.before + cells.shown(window.from, window.to) + window.after));
-        String under =
-                box == null || !inBox || number == box.lastLine()
-                        ? bar
-                        : terminal.paint(box.ink, "|") + " ";
+        out.add(frame(
+                Integer.toString(number),
+                "|",
+                side + window.before + cells.shown(window.from, window.to) + window.after));
+        String under = box == null || !inBox || number == box.lastLine() ? bar : terminal.paint(box.ink, "|") + " ";
         lineMarks.sort(Comparator.comparingInt((Mark m) -> m.span.start()).reversed());
         for (Mark mark : lineMarks) {
             int from = cells.column(mark.span.start() - start);
@@ -114,16 +109,12 @@ final class SourceSnippet {
             int length = Math.clamp((long) to - from, 1, Math.max(1, available - left));
             String signs = String.valueOf(mark.sign).repeat(length);
             String text = mark.label.isEmpty() ? signs : signs + " " + terminal.safe(mark.label);
-            String rail =
-                    inBox && box != null && number == box.lastLine()
-                            ? terminal.paint(box.ink, "|") + " "
-                            : under;
+            String rail = inBox && box != null && number == box.lastLine() ? terminal.paint(box.ink, "|") + " " : under;
             out.add(frame("", "|", rail + " ".repeat(left) + terminal.paint(mark.ink, text)));
         }
         if (box != null && number == box.lastLine()) {
-            int to =
-                    cells.endColumn(
-                            Math.min(box.span.end() - start, source.lineText(number).length()));
+            int to = cells.endColumn(
+                    Math.min(box.span.end() - start, source.lineText(number).length()));
             String line = "|" + "_".repeat(Math.clamp(to, 1, available)) + box.sign;
             String text = box.label.isEmpty() ? line : line + " " + terminal.safe(box.label);
             out.add(frame("", "|", terminal.paint(box.ink, text)));
@@ -132,8 +123,7 @@ final class SourceSnippet {
 
     private String frame(String number, String bar, String rest) {
         String left = " ".repeat(gutter - number.length()) + number + " " + bar;
-        return (terminal.paint(TerminalCapabilities.Ink.FRAME, left)
-                + (rest.isBlank() ? "" : " " + rest));
+        return (terminal.paint(TerminalCapabilities.Ink.FRAME, left) + (rest.isBlank() ? "" : " " + rest));
     }
 
     /** The visible columns of a long line, with an ellipsis on each truncated side. */
@@ -143,8 +133,7 @@ final class SourceSnippet {
                 return new Window(0, width, "", "");
             }
             String dots = terminal.ellipsis();
-            int from =
-                    Math.max(0, Math.min(focus - available / 3, width - available + dots.length()));
+            int from = Math.max(0, Math.min(focus - available / 3, width - available + dots.length()));
             if (from > 0 && from + available - dots.length() >= width) {
                 return new Window(from, width, dots, "");
             }

@@ -7,16 +7,15 @@ package dev.rappel.engine.text;
 public record SourceSpan(SourceText source, int start, int end) {
     public SourceSpan {
         if (start < 0 || end < start || end > source.text().length()) {
-            throw new IllegalArgumentException(
-                    "span "
-                            + start
-                            + ".."
-                            + end
-                            + " outside of "
-                            + source
-                            + " ("
-                            + source.text().length()
-                            + ")");
+            throw new IllegalArgumentException("span "
+                    + start
+                    + ".."
+                    + end
+                    + " outside of "
+                    + source
+                    + " ("
+                    + source.text().length()
+                    + ")");
         }
     }
 

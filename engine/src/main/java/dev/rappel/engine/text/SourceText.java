@@ -26,14 +26,10 @@ public final class SourceText {
     }
 
     private static int[] lineStarts(String text) {
-        IntStream breaks =
-                IntStream.range(0, text.length())
-                        .filter(i ->
-                                text.charAt(i) == '\n'
-                                        || (text.charAt(i) == '\r'
-                                                && (i + 1 == text.length()
-                                                        || text.charAt(i + 1) != '\n')))
-                        .map(i -> i + 1);
+        IntStream breaks = IntStream.range(0, text.length())
+                .filter(i -> text.charAt(i) == '\n'
+                        || (text.charAt(i) == '\r' && (i + 1 == text.length() || text.charAt(i + 1) != '\n')))
+                .map(i -> i + 1);
         return IntStream.concat(IntStream.of(0), breaks).toArray();
     }
 

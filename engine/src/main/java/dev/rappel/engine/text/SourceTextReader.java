@@ -68,23 +68,20 @@ public final class SourceTextReader {
                 bytes = in.readNBytes((int) Math.min(limit + 1, Integer.MAX_VALUE - 8));
             }
             if (bytes.length > limit) {
-                problems.add(
-                        Diagnostic.error(SourceErrorCode.TOO_LARGE, name + " is too large")
-                                .note("the size limit is " + QuantityText.bytes(limit)));
+                problems.add(Diagnostic.error(SourceErrorCode.TOO_LARGE, name + " is too large")
+                        .note("the size limit is " + QuantityText.bytes(limit)));
                 return Optional.empty();
             }
             return decode(bytes, name, problems);
         } catch (NoSuchFileException e) {
             problems.add(missing(file, name));
         } catch (AccessDeniedException e) {
-            problems.add(
-                    Diagnostic.error(SourceErrorCode.UNREADABLE, name + " cannot be read")
-                            .note("permission denied")
-                            .help("ls -l " + name));
+            problems.add(Diagnostic.error(SourceErrorCode.UNREADABLE, name + " cannot be read")
+                    .note("permission denied")
+                    .help("ls -l " + name));
         } catch (IOException e) {
-            problems.add(
-                    Diagnostic.error(SourceErrorCode.UNREADABLE, name + " cannot be read")
-                            .note(reason(e)));
+            problems.add(Diagnostic.error(SourceErrorCode.UNREADABLE, name + " cannot be read")
+                    .note(reason(e)));
         }
         return Optional.empty();
     }
@@ -97,19 +94,15 @@ public final class SourceTextReader {
     public Optional<SourceText> decode(byte[] bytes, String name, DiagnosticCollector problems) {
         Optional<String> other = otherEncoding(bytes);
         if (other.isPresent()) {
-            problems.add(
-                    Diagnostic.error(
-                                    SourceErrorCode.OTHER_ENCODING,
-                                    name + " is " + other.get() + ", not UTF-8")
-                            .help("iconv -f " + other.get() + " -t UTF-8 " + name + " > new-file"));
+            problems.add(Diagnostic.error(SourceErrorCode.OTHER_ENCODING, name + " is " + other.get() + ", not UTF-8")
+                    .help("iconv -f " + other.get() + " -t UTF-8 " + name + " > new-file"));
             return Optional.empty();
         }
         int skip = startsWith(bytes, 0xef, 0xbb, 0xbf) ? 3 : 0;
-        CharsetDecoder decoder =
-                StandardCharsets.UTF_8
-                        .newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPORT)
-                        .onUnmappableCharacter(CodingErrorAction.REPORT);
+        CharsetDecoder decoder = StandardCharsets.UTF_8
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPORT)
+                .onUnmappableCharacter(CodingErrorAction.REPORT);
         ByteBuffer in = ByteBuffer.wrap(bytes, skip, bytes.length - skip);
         CharBuffer out = CharBuffer.allocate(bytes.length - skip);
         CoderResult result = decoder.decode(in, out, true);
@@ -135,25 +128,17 @@ public final class SourceTextReader {
         SourceText shown = new SourceText(name, before + visible(rest));
         return Diagnostic.error(
                         SourceErrorCode.NOT_UTF8,
-                        String.format(
-                                Locale.ROOT, "byte 0x%02X is not valid UTF-8", bytes[at] & 0xff),
+                        String.format(Locale.ROOT, "byte 0x%02X is not valid UTF-8", bytes[at] & 0xff),
                         shown.span(before.length(), before.length() + 1))
                 .label(String.format(Locale.ROOT, "byte %d of the file", at + 1))
-                .help(
-                        "if the file is in Latin-1: iconv -f ISO-8859-1 -t UTF-8 "
-                                + name
-                                + " > new-file");
+                .help("if the file is in Latin-1: iconv -f ISO-8859-1 -t UTF-8 " + name + " > new-file");
     }
 
     private static String visible(String text) {
-        String shown =
-                text.codePoints()
-                        .map(c -> AllowedCharacters.isControl(c) ? 0xfffd : c)
-                        .collect(
-                                StringBuilder::new,
-                                StringBuilder::appendCodePoint,
-                                StringBuilder::append)
-                        .toString();
+        String shown = text.codePoints()
+                .map(c -> AllowedCharacters.isControl(c) ? 0xfffd : c)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
         return shown.isEmpty() ? "\ufffd" : shown;
     }
 
@@ -200,16 +185,13 @@ public final class SourceTextReader {
 
     /** Whether the path is an inherited pipe, which reaches EOF when its writer exits. */
     private static boolean isProcessSubstitution(Path file) throws IOException {
-        return isFileDescriptor(file)
-                && ((Integer) Files.getAttribute(file, "unix:mode") & FILE_TYPE_MASK) == PIPE;
+        return isFileDescriptor(file) && ((Integer) Files.getAttribute(file, "unix:mode") & FILE_TYPE_MASK) == PIPE;
     }
 
     private static Diagnostic missing(Path file, String name) {
-        Diagnostic missing =
-                Diagnostic.error(SourceErrorCode.FILE_MISSING, name + " does not exist");
+        Diagnostic missing = Diagnostic.error(SourceErrorCode.FILE_MISSING, name + " does not exist");
         if (isFileDescriptor(file)) {
-            return missing.note(
-                            "a process substitution, `<(command)`, exists only for the duration of one command")
+            return missing.note("a process substitution, `<(command)`, exists only for the duration of one command")
                     .help("to run the plan later, write the output to a file first");
         }
         Path directory = file.toAbsolutePath().getParent();
@@ -219,14 +201,12 @@ public final class SourceTextReader {
         }
         if (!Files.isDirectory(directory)) {
             Path given = file.getParent();
-            return missing.note(
-                    "the directory "
-                            + (given == null ? directory : given)
-                            + " does not exist either");
+            return missing.note("the directory " + (given == null ? directory : given) + " does not exist either");
         }
         try (Stream<Path> siblings = Files.list(directory)) {
-            List<String> names =
-                    siblings.limit(10_000).map(p -> String.valueOf(p.getFileName())).toList();
+            List<String> names = siblings.limit(10_000)
+                    .map(p -> String.valueOf(p.getFileName()))
+                    .toList();
             return DidYouMean.closest(last.toString(), names)
                     .map(n -> missing.help("did you mean " + file.resolveSibling(n) + "?"))
                     .orElse(missing);

@@ -14,8 +14,7 @@ import java.util.Locale;
  */
 public record TerminalCapabilities(boolean colour, Charset charset, int width) {
     /** The capabilities of files and tests: no colour, UTF-8, 100 cells. */
-    public static final TerminalCapabilities PLAIN =
-            new TerminalCapabilities(false, StandardCharsets.UTF_8, 100);
+    public static final TerminalCapabilities PLAIN = new TerminalCapabilities(false, StandardCharsets.UTF_8, 100);
 
     /** The semantic style of a piece of text. Colour is never the only indicator of meaning. */
     public enum Ink {
@@ -62,9 +61,7 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
 
     /** Returns the width of unescaped text in cells. */
     public static int cells(String text) {
-        return text.chars().allMatch(c -> c >= 0x20 && c < 0x7f)
-                ? text.length()
-                : SourceLineLayout.width(text);
+        return text.chars().allMatch(c -> c >= 0x20 && c < 0x7f) ? text.length() : SourceLineLayout.width(text);
     }
 
     /**
@@ -76,14 +73,13 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
             return text;
         }
         StringBuilder safe = new StringBuilder();
-        text.codePoints()
-                .forEach(c -> {
-                    if (c == '\n' || !(needsEscape(c) || !canEncode(Character.toString(c)))) {
-                        safe.appendCodePoint(c);
-                    } else {
-                        safe.append(escape(c));
-                    }
-                });
+        text.codePoints().forEach(c -> {
+            if (c == '\n' || !(needsEscape(c) || !canEncode(Character.toString(c)))) {
+                safe.appendCodePoint(c);
+            } else {
+                safe.append(escape(c));
+            }
+        });
         return safe.toString();
     }
 

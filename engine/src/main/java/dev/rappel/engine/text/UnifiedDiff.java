@@ -39,8 +39,7 @@ public final class UnifiedDiff {
             }
         }
         if (!a.isEmpty() && !b.isEmpty() && before.endsWith("\n") != after.endsWith("\n")) {
-            lines.add(
-                    after.endsWith("\n") ? "+ newline at end of file" : "- newline at end of file");
+            lines.add(after.endsWith("\n") ? "+ newline at end of file" : "- newline at end of file");
         }
         return lines;
     }
@@ -52,8 +51,7 @@ public final class UnifiedDiff {
             head++;
         }
         int tail = 0;
-        while (tail < shorter - head
-                && a.get(a.size() - 1 - tail).equals(b.get(b.size() - 1 - tail))) {
+        while (tail < shorter - head && a.get(a.size() - 1 - tail).equals(b.get(b.size() - 1 - tail))) {
             tail++;
         }
         List<Edit> edits = new ArrayList<>();
@@ -66,9 +64,7 @@ public final class UnifiedDiff {
             int from = adjacent ? edits.removeLast().from() : head + c.startOriginal;
             edits.add(new Edit(from, head + c.endOriginal, newFrom, head + c.endRevised));
         }
-        return size == 0 || size > MAX_EDITS
-                ? List.of(new Edit(head, a.size() - tail, head, b.size() - tail))
-                : edits;
+        return size == 0 || size > MAX_EDITS ? List.of(new Edit(head, a.size() - tail, head, b.size() - tail)) : edits;
     }
 
     /**
@@ -80,13 +76,12 @@ public final class UnifiedDiff {
             return List.of();
         }
         long[] budget = {10L * MAX_EDITS * MAX_EDITS + 20L * (a.size() + b.size())};
-        BiPredicate<String, String> equal =
-                (x, y) -> {
-                    if (--budget[0] < 0) {
-                        throw new TooManyComparisons();
-                    }
-                    return x.equals(y);
-                };
+        BiPredicate<String, String> equal = (x, y) -> {
+            if (--budget[0] < 0) {
+                throw new TooManyComparisons();
+            }
+            return x.equals(y);
+        };
         try {
             return new MyersDiffWithLinearSpace<>(equal).computeDiff(a, b, null);
         } catch (TooManyComparisons e) {
@@ -94,19 +89,17 @@ public final class UnifiedDiff {
         }
     }
 
-    private static void addHunk(
-            List<String> a, List<String> b, List<Edit> edits, List<String> lines) {
+    private static void addHunk(List<String> a, List<String> b, List<Edit> edits, List<String> lines) {
         Edit first = edits.getFirst();
         Edit last = edits.getLast();
         int lead = Math.min(CONTEXT, first.from());
         int trail = Math.min(CONTEXT, a.size() - last.to());
         int next = first.from() - lead;
-        lines.add(
-                "@@ -"
-                        + range(next, last.to() + trail)
-                        + " +"
-                        + range(first.newFrom() - lead, last.newTo() + trail)
-                        + " @@");
+        lines.add("@@ -"
+                + range(next, last.to() + trail)
+                + " +"
+                + range(first.newFrom() - lead, last.newTo() + trail)
+                + " @@");
         for (Edit edit : edits) {
             a.subList(next, edit.from()).forEach(line -> lines.add(" " + line));
             a.subList(edit.from(), edit.to()).forEach(line -> lines.add("-" + line));

@@ -11,52 +11,48 @@ public final class AnsibleVariableHints {
             "it is only defined for hosts that set it in the inventory; for the host's name, use `inventory_hostname`";
 
     private static final String FACTS =
-            "Rappel's facts have different names: add a `- facts:` task first and use `host.os`, `host.arch` and so on (`rappel modules facts` lists them)";
+            "Rappel's facts have different names: add a `- facts:` task first and use `host.os`, `host.arch` and so on"
+                    + " (`rappel modules facts` lists them)";
 
     private static final String HOSTS = "use `groups` for host names, such as `groups.all`";
 
-    private static final Map<String, String> NAMES =
-            Map.ofEntries(
-                    Map.entry(
-                            "hostvars",
-                            "hosts cannot read each other's variables: put shared values in `group_vars` or the play's `vars`"),
-                    Map.entry("ansible_host", ADDRESS),
-                    Map.entry("ansible_port", ADDRESS),
-                    Map.entry("ansible_user", ADDRESS),
-                    Map.entry("ansible_facts", FACTS),
-                    Map.entry("ansible_hostname", FACTS),
-                    Map.entry("ansible_fqdn", FACTS),
-                    Map.entry("play_hosts", HOSTS),
-                    Map.entry("ansible_play_hosts", HOSTS),
-                    Map.entry("ansible_play_hosts_all", HOSTS),
-                    Map.entry("ansible_play_batch", HOSTS),
-                    Map.entry(
-                            "omit", "leave the argument out, or write the task twice with `when`"),
-                    Map.entry("inventory_dir", "use a path relative to `playbook_dir`"),
-                    Map.entry("inventory_file", "use a path relative to `playbook_dir`"),
-                    Map.entry(
-                            "role_path",
-                            "roles are not supported; use a path relative to `playbook_dir`"));
+    private static final Map<String, String> NAMES = Map.ofEntries(
+            Map.entry(
+                    "hostvars",
+                    "hosts cannot read each other's variables: put shared values in `group_vars` or the play's `vars`"),
+            Map.entry("ansible_host", ADDRESS),
+            Map.entry("ansible_port", ADDRESS),
+            Map.entry("ansible_user", ADDRESS),
+            Map.entry("ansible_facts", FACTS),
+            Map.entry("ansible_hostname", FACTS),
+            Map.entry("ansible_fqdn", FACTS),
+            Map.entry("play_hosts", HOSTS),
+            Map.entry("ansible_play_hosts", HOSTS),
+            Map.entry("ansible_play_hosts_all", HOSTS),
+            Map.entry("ansible_play_batch", HOSTS),
+            Map.entry("omit", "leave the argument out, or write the task twice with `when`"),
+            Map.entry("inventory_dir", "use a path relative to `playbook_dir`"),
+            Map.entry("inventory_file", "use a path relative to `playbook_dir`"),
+            Map.entry("role_path", "roles are not supported; use a path relative to `playbook_dir`"));
 
     /**
      * Maps Ansible facts to Rappel facts, without the {@code ansible_} and {@code host.} prefixes.
      */
-    private static final Map<String, String> SAME_FACTS =
-            Map.ofEntries(
-                    Map.entry("architecture", "arch"),
-                    Map.entry("distribution", "os"),
-                    Map.entry("distribution_major_version", "os_version.major"),
-                    Map.entry("distribution_release", "os_codename"),
-                    Map.entry("distribution_version", "os_version"),
-                    Map.entry("kernel", "kernel"),
-                    Map.entry("lsb", "os_codename"),
-                    Map.entry("memtotal_mb", "memory"),
-                    Map.entry("nodename", "hostname"),
-                    Map.entry("os_family", "os_family"),
-                    Map.entry("processor_count", "cpus"),
-                    Map.entry("processor_vcpus", "cpus"),
-                    Map.entry("user_id", "user"),
-                    Map.entry("virtualization_type", "virtualization"));
+    private static final Map<String, String> SAME_FACTS = Map.ofEntries(
+            Map.entry("architecture", "arch"),
+            Map.entry("distribution", "os"),
+            Map.entry("distribution_major_version", "os_version.major"),
+            Map.entry("distribution_release", "os_codename"),
+            Map.entry("distribution_version", "os_version"),
+            Map.entry("kernel", "kernel"),
+            Map.entry("lsb", "os_codename"),
+            Map.entry("memtotal_mb", "memory"),
+            Map.entry("nodename", "hostname"),
+            Map.entry("os_family", "os_family"),
+            Map.entry("processor_count", "cpus"),
+            Map.entry("processor_vcpus", "cpus"),
+            Map.entry("user_id", "user"),
+            Map.entry("virtualization_type", "virtualization"));
 
     private AnsibleVariableHints() {}
 
@@ -68,12 +64,11 @@ public final class AnsibleVariableHints {
     private static Optional<String> sameFact(String name) {
         return Optional.of(name)
                 .filter(fact -> fact.startsWith(PREFIX))
-                .flatMap(fact ->
-                        Optional.ofNullable(SAME_FACTS.get(fact.substring(PREFIX.length()))))
-                .map(own ->
-                        "write `host."
-                                + own
-                                + "`, with `gather_facts: true` on the play or an earlier `- facts:` task; `rappel facts` shows its values");
+                .flatMap(fact -> Optional.ofNullable(SAME_FACTS.get(fact.substring(PREFIX.length()))))
+                .map(own -> "write `host."
+                        + own
+                        + "`, with `gather_facts: true` on the play or an earlier `- facts:` task; `rappel"
+                        + " facts` shows its values");
     }
 
     /**

@@ -17,10 +17,7 @@ final class CodePointOffsets {
 
     CodePointOffsets(String text) {
         this.length = text.length();
-        this.wide =
-                text.chars().anyMatch(c -> Character.isHighSurrogate((char) c))
-                        ? wide(text)
-                        : new int[0];
+        this.wide = text.chars().anyMatch(c -> Character.isHighSurrogate((char) c)) ? wide(text) : new int[0];
     }
 
     private static int[] wide(String text) {

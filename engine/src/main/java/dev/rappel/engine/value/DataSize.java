@@ -15,20 +15,18 @@ import java.util.regex.Pattern;
  * @param written the original text
  */
 public record DataSize(long bytes, String written) implements Value.Scalar, Comparable<DataSize> {
-    private static final Pattern FORM =
-            Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?) ?([A-Za-z]{1,3})");
-    private static final Map<String, Long> UNITS =
-            Map.ofEntries(
-                    Map.entry("B", 1L),
-                    Map.entry("kB", 1_000L),
-                    Map.entry("KB", 1_000L),
-                    Map.entry("MB", 1_000_000L),
-                    Map.entry("GB", 1_000_000_000L),
-                    Map.entry("TB", 1_000_000_000_000L),
-                    Map.entry("KiB", 1L << 10),
-                    Map.entry("MiB", 1L << 20),
-                    Map.entry("GiB", 1L << 30),
-                    Map.entry("TiB", 1L << 40));
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?) ?([A-Za-z]{1,3})");
+    private static final Map<String, Long> UNITS = Map.ofEntries(
+            Map.entry("B", 1L),
+            Map.entry("kB", 1_000L),
+            Map.entry("KB", 1_000L),
+            Map.entry("MB", 1_000_000L),
+            Map.entry("GB", 1_000_000_000L),
+            Map.entry("TB", 1_000_000_000_000L),
+            Map.entry("KiB", 1L << 10),
+            Map.entry("MiB", 1L << 20),
+            Map.entry("GiB", 1L << 30),
+            Map.entry("TiB", 1L << 40));
 
     public DataSize {
         if (bytes < 0) {

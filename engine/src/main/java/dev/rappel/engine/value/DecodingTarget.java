@@ -32,9 +32,7 @@ sealed interface DecodingTarget {
             }
             return switch (open) {
                 case Value.Int(long number, var _) ->
-                        as == int.class || as == Integer.class
-                                ? (Object) (int) number
-                                : (Object) number;
+                    as == int.class || as == Integer.class ? (Object) (int) number : (Object) number;
                 case Value.Decimal(double number, var _) -> number;
                 case Value.Bool(boolean truth, var _) -> truth;
                 case Value.Time(Duration duration, var _) -> duration;
@@ -121,10 +119,9 @@ sealed interface DecodingTarget {
         } else if (type instanceof Class<?> simple) {
             if (simple.isEnum()) {
                 return new One(
-                        new ValueType.Choice(
-                                Arrays.stream(simple.getEnumConstants())
-                                        .map(DecodingTarget::word)
-                                        .toList()),
+                        new ValueType.Choice(Arrays.stream(simple.getEnumConstants())
+                                .map(DecodingTarget::word)
+                                .toList()),
                         simple);
             }
             Optional<ValueType> known = Optional.ofNullable(SIMPLE.get(simple));
@@ -137,24 +134,23 @@ sealed interface DecodingTarget {
         throw new IllegalArgumentException("unsupported argument type " + type.getTypeName());
     }
 
-    Map<Class<?>, ValueType> SIMPLE =
-            Map.ofEntries(
-                    Map.entry(String.class, ValueType.Simple.TEXT),
-                    Map.entry(int.class, ValueType.Simple.INT),
-                    Map.entry(Integer.class, ValueType.Simple.INT),
-                    Map.entry(long.class, ValueType.Simple.INT),
-                    Map.entry(Long.class, ValueType.Simple.INT),
-                    Map.entry(double.class, ValueType.Simple.DECIMAL),
-                    Map.entry(Double.class, ValueType.Simple.DECIMAL),
-                    Map.entry(boolean.class, ValueType.Simple.BOOL),
-                    Map.entry(Boolean.class, ValueType.Simple.BOOL),
-                    Map.entry(VersionNumber.class, ValueType.Simple.VERSION),
-                    Map.entry(Duration.class, ValueType.Simple.DURATION),
-                    Map.entry(DataSize.class, ValueType.Simple.SIZE),
-                    Map.entry(FileMode.class, ValueType.Simple.MODE),
-                    Map.entry(Path.class, ValueType.Simple.PATH),
-                    Map.entry(Value.class, ValueType.Simple.ANY),
-                    Map.entry(Value.Secret.class, new ValueType.Secret(ValueType.Simple.TEXT)));
+    Map<Class<?>, ValueType> SIMPLE = Map.ofEntries(
+            Map.entry(String.class, ValueType.Simple.TEXT),
+            Map.entry(int.class, ValueType.Simple.INT),
+            Map.entry(Integer.class, ValueType.Simple.INT),
+            Map.entry(long.class, ValueType.Simple.INT),
+            Map.entry(Long.class, ValueType.Simple.INT),
+            Map.entry(double.class, ValueType.Simple.DECIMAL),
+            Map.entry(Double.class, ValueType.Simple.DECIMAL),
+            Map.entry(boolean.class, ValueType.Simple.BOOL),
+            Map.entry(Boolean.class, ValueType.Simple.BOOL),
+            Map.entry(VersionNumber.class, ValueType.Simple.VERSION),
+            Map.entry(Duration.class, ValueType.Simple.DURATION),
+            Map.entry(DataSize.class, ValueType.Simple.SIZE),
+            Map.entry(FileMode.class, ValueType.Simple.MODE),
+            Map.entry(Path.class, ValueType.Simple.PATH),
+            Map.entry(Value.class, ValueType.Simple.ANY),
+            Map.entry(Value.Secret.class, new ValueType.Secret(ValueType.Simple.TEXT)));
 
     /** Returns the target for a type that is not backed by a Java record. */
     static DecodingTarget of(ValueType type) {

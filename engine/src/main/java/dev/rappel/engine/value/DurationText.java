@@ -11,10 +11,8 @@ import org.jspecify.annotations.Nullable;
  * {@code 2d}. A bare number is rejected because its unit is ambiguous.
  */
 public final class DurationText {
-    private static final Pattern FORM =
-            Pattern.compile("(?:[0-9]{1,12}(?:\\.[0-9]{1,9})?(?:ms|us|ns|[smhd]) ?)+");
-    private static final Pattern PART =
-            Pattern.compile("([0-9]{1,12})(?:\\.([0-9]{1,9}))?(ms|us|ns|[smhd])");
+    private static final Pattern FORM = Pattern.compile("(?:[0-9]{1,12}(?:\\.[0-9]{1,9})?(?:ms|us|ns|[smhd]) ?)+");
+    private static final Pattern PART = Pattern.compile("([0-9]{1,12})(?:\\.([0-9]{1,9}))?(ms|us|ns|[smhd])");
 
     /** 100 years in nanoseconds; twice that still fits in a {@code long}. */
     private static final long MAX_NANOS = Duration.ofDays(36_500).toNanos();

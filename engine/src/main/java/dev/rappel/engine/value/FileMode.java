@@ -36,9 +36,7 @@ public record FileMode(int bits, String written) implements Value.Scalar {
             return Optional.of(new FileMode(Integer.parseInt(octal.group(1), 8), written));
         }
         Optional<Integer> bits = applySymbolic(0, written);
-        return bits.equals(applySymbolic(07777, written))
-                ? bits.map(b -> new FileMode(b, written))
-                : Optional.empty();
+        return bits.equals(applySymbolic(07777, written)) ? bits.map(b -> new FileMode(b, written)) : Optional.empty();
     }
 
     /** Applies a symbolic mode to existing bits; empty if it is malformed. */

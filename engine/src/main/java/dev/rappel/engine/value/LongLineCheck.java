@@ -51,13 +51,10 @@ final class LongLineCheck {
         int line = source.lineStart(source.line(longestAt));
         int end = Math.min(line + SHOWN, text.length());
         SourceSpan place = new SourceText(source.name(), text.substring(0, end)).span(line, end);
-        return Optional.of(
-                Diagnostic.error(
-                                YamlErrorCode.LONG_LINE,
-                                "a line with %,d characters is too long".formatted(longest),
-                                place)
-                        .note("the limit is about a million characters per line")
-                        .help("break it into several lines, or move the value to a separate file"));
+        return Optional.of(Diagnostic.error(
+                        YamlErrorCode.LONG_LINE, "a line with %,d characters is too long".formatted(longest), place)
+                .note("the limit is about a million characters per line")
+                .help("break it into several lines, or move the value to a separate file"));
     }
 
     private static boolean isJson(String text) {

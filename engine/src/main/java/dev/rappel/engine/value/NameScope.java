@@ -70,10 +70,9 @@ public final class NameScope {
         for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
             Declared declared = names.get(path.substring(0, end));
             if (declared != null) {
-                List<String> fields =
-                        end == path.length()
-                                ? List.of()
-                                : Arrays.asList(path.substring(end + 1).split("\\.", -1));
+                List<String> fields = end == path.length()
+                        ? List.of()
+                        : Arrays.asList(path.substring(end + 1).split("\\.", -1));
                 return Optional.of(new Resolved(declared, fields));
             }
         }

@@ -28,11 +28,9 @@ public final class NodeDecoder {
     }
 
     /** Decodes a node without templates; empty if an error was reported. */
-    public static Optional<Value> decode(
-            YamlNode node, ValueType type, DiagnosticCollector problems) {
+    public static Optional<Value> decode(YamlNode node, ValueType type, DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
-        Optional<Value> value =
-                new NodeDecoder(own, s -> false).decode(node, DecodingTarget.of(type));
+        Optional<Value> value = new NodeDecoder(own, s -> false).decode(node, DecodingTarget.of(type));
         problems.addAll(own);
         return own.hasErrors() ? Optional.empty() : value;
     }
@@ -52,8 +50,7 @@ public final class NodeDecoder {
         }
         return switch (shape) {
             case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as, path);
-            case DecodingTarget.Maybe(DecodingTarget of) ->
-                    isNothing(node) ? nothing() : decode(node, of, path);
+            case DecodingTarget.Maybe(DecodingTarget of) -> isNothing(node) ? nothing() : decode(node, of, path);
             case DecodingTarget.Many(DecodingTarget of) -> items(node, of, path);
             case DecodingTarget.Named(DecodingTarget of) -> table(node, of, path);
             case DecodingTarget.Nested(RecordSchema<?> schema) -> fields(node, schema, path);
@@ -78,8 +75,7 @@ public final class NodeDecoder {
             case ValueType.ListType(ValueType of) -> items(node, DecodingTarget.of(of), path);
             case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of), path);
             case ValueType.MapType fields -> fields(node, fields, path);
-            case ValueType.Secret(ValueType of) ->
-                    byType(node, of, as, path).map(Value.Secret::new);
+            case ValueType.Secret(ValueType of) -> byType(node, of, as, path).map(Value.Secret::new);
             case ValueType.Simple.ANY -> any(node, path);
             case ValueType.Simple _, ValueType.Choice _ -> wrongKind(node, type);
         };
@@ -108,39 +104,31 @@ public final class NodeDecoder {
                 if ((as == int.class || as == Integer.class)
                         && value instanceof Value.Int(long number, var _)
                         && number != (int) number) {
-                    problems.add(
-                            Diagnostic.error(
-                                            YamlErrorCode.OUT_OF_RANGE,
-                                            (scalar.secret() ? "the number" : scalar.text())
-                                                    + " is out of range",
-                                            scalar.span())
-                                    .note("the allowed range is -2147483648 to 2147483647"));
+                    problems.add(Diagnostic.error(
+                                    YamlErrorCode.OUT_OF_RANGE,
+                                    (scalar.secret() ? "the number" : scalar.text()) + " is out of range",
+                                    scalar.span())
+                            .note("the allowed range is -2147483648 to 2147483647"));
                     return Optional.empty();
                 }
                 return Optional.of(
-                        scalar.secret() && !(value instanceof Value.Secret)
-                                ? new Value.Secret(value)
-                                : value);
+                        scalar.secret() && !(value instanceof Value.Secret) ? new Value.Secret(value) : value);
             }
         }
     }
 
     private Optional<Value> wrongKind(YamlNode node, ValueType type) {
-        String found =
-                switch (node) {
-                    case YamlNode.Scalar scalar ->
-                            UntypedDecoder.describe(UntypedDecoder.fromScalar(scalar));
-                    case YamlNode.Sequence _ -> "a list";
-                    case YamlNode.Mapping _ -> "a mapping";
-                };
-        Diagnostic wrong =
-                Diagnostic.error(
-                                YamlErrorCode.WRONG_TYPE,
-                                "expected " + TypeNames.name(type) + ", found " + found,
-                                node.span())
-                        .label("this is " + found);
-        problems.add(
-                TypeNames.example(type).map(e -> wrong.help("for example: " + e)).orElse(wrong));
+        String found = switch (node) {
+            case YamlNode.Scalar scalar -> UntypedDecoder.describe(UntypedDecoder.fromScalar(scalar));
+            case YamlNode.Sequence _ -> "a list";
+            case YamlNode.Mapping _ -> "a mapping";
+        };
+        Diagnostic wrong = Diagnostic.error(
+                        YamlErrorCode.WRONG_TYPE, "expected " + TypeNames.name(type) + ", found " + found, node.span())
+                .label("this is " + found);
+        problems.add(TypeNames.example(type)
+                .map(e -> wrong.help("for example: " + e))
+                .orElse(wrong));
         return Optional.empty();
     }
 
@@ -198,17 +186,15 @@ public final class NodeDecoder {
             if (expected == null && !type.open()) {
                 unknownKey(entry.key(), List.copyOf(type.fields().keySet()));
             } else {
-                DecodingTarget shape =
-                        DecodingTarget.of(expected == null ? ValueType.Simple.ANY : expected);
+                DecodingTarget shape = DecodingTarget.of(expected == null ? ValueType.Simple.ANY : expected);
                 decode(entry.value(), shape, at(path, key)).ifPresent(v -> fields.put(key, v));
             }
         }
-        type.fields()
-                .forEach((name, expected) -> {
-                    if (mapping.entry(name).isEmpty()) {
-                        missing(mapping, name, expected, "");
-                    }
-                });
+        type.fields().forEach((name, expected) -> {
+            if (mapping.entry(name).isEmpty()) {
+                missing(mapping, name, expected, "");
+            }
+        });
         return Optional.of(new Value.MapValue(fields));
     }
 
@@ -229,10 +215,11 @@ public final class NodeDecoder {
             if (schema.component(key).isEmpty()) {
                 unknownKey(
                         entry.key(),
-                        schema.components().stream().map(RecordSchema.Component::name).toList());
+                        schema.components().stream()
+                                .map(RecordSchema.Component::name)
+                                .toList());
             } else {
-                decode(entry.value(), schema.shape(key), at(path, key))
-                        .ifPresent(v -> fields.put(key, v));
+                decode(entry.value(), schema.shape(key), at(path, key)).ifPresent(v -> fields.put(key, v));
             }
         }
         for (RecordSchema.Component component : schema.components()) {
@@ -249,12 +236,11 @@ public final class NodeDecoder {
     }
 
     private void unknownKey(YamlNode.Scalar key, List<String> known) {
-        Diagnostic unknown =
-                Diagnostic.error(
-                                YamlErrorCode.UNKNOWN_KEY,
-                                "unknown key `" + UntypedDecoder.shorten(key.text()) + "`",
-                                key.span())
-                        .label("unknown key");
+        Diagnostic unknown = Diagnostic.error(
+                        YamlErrorCode.UNKNOWN_KEY,
+                        "unknown key `" + UntypedDecoder.shorten(key.text()) + "`",
+                        key.span())
+                .label("unknown key");
         Optional<String> guess = DidYouMean.question(key.text(), known);
         if (guess.isPresent()) {
             unknown = unknown.help(guess.get());
@@ -266,34 +252,26 @@ public final class NodeDecoder {
     }
 
     private void missing(YamlNode.Mapping mapping, String name, ValueType type, String doc) {
-        Diagnostic missing =
-                Diagnostic.error(
-                                YamlErrorCode.MISSING_KEY,
-                                "`" + name + "` is missing",
-                                mapping.span())
-                        .label("`" + name + "` is required: " + TypeNames.name(type));
+        Diagnostic missing = Diagnostic.error(YamlErrorCode.MISSING_KEY, "`" + name + "` is missing", mapping.span())
+                .label("`" + name + "` is required: " + TypeNames.name(type));
         problems.add(doc.isEmpty() ? missing : missing.note("`" + name + "`: " + doc));
     }
 
     private void onlyOne(YamlNode.Mapping mapping, MutuallyExclusive rule) {
         List<String> names = Arrays.asList(rule.value());
-        List<YamlNode.Entry> given =
-                mapping.entries().stream().filter(e -> names.contains(e.key().text())).toList();
+        List<YamlNode.Entry> given = mapping.entries().stream()
+                .filter(e -> names.contains(e.key().text()))
+                .toList();
         if (given.size() > 1) {
-            problems.add(
-                    Diagnostic.error(
-                                    YamlErrorCode.NOT_TOGETHER,
-                                    listed(given.stream().map(e -> e.key().text()).toList())
-                                            + " cannot be given together",
-                                    given.get(1).key().span())
-                            .related(given.get(0).key().span(), "conflicts with this"));
+            problems.add(Diagnostic.error(
+                            YamlErrorCode.NOT_TOGETHER,
+                            listed(given.stream().map(e -> e.key().text()).toList()) + " cannot be given together",
+                            given.get(1).key().span())
+                    .related(given.get(0).key().span(), "conflicts with this"));
         } else if (given.isEmpty() && rule.required()) {
-            problems.add(
-                    Diagnostic.error(
-                                    YamlErrorCode.MISSING_KEY,
-                                    "one of " + listed(names) + " is missing",
-                                    mapping.span())
-                            .label("one of them is required"));
+            problems.add(Diagnostic.error(
+                            YamlErrorCode.MISSING_KEY, "one of " + listed(names) + " is missing", mapping.span())
+                    .label("one of them is required"));
         }
     }
 

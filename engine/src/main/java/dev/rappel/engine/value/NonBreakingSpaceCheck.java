@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  * web page. YAML does not treat it as whitespace.
  */
 final class NonBreakingSpaceCheck {
-    private static final Pattern AFTER_COLON =
-            Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]*+:([\\p{Zs}&&[^ ]])(?s:.*)");
+    private static final Pattern AFTER_COLON = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]*+:([\\p{Zs}&&[^ ]])(?s:.*)");
 
     private NonBreakingSpaceCheck() {}
 
@@ -24,13 +23,12 @@ final class NonBreakingSpaceCheck {
             return Optional.empty();
         }
         String code = String.format(Locale.ROOT, "U+%04X", (int) key.group(1).charAt(0));
-        return Optional.of(
-                Diagnostic.warning(
-                                YamlErrorCode.NO_SPACE_AFTER_COLON,
-                                "the character after this `:` is not an ASCII space",
-                                text.part(key.start(1) - 1, key.end(1)))
-                        .label(code + " only looks like one")
-                        .note("YAML does not treat it as whitespace, so all of this is one string")
-                        .help("replace it with a space, or quote the string if this is intended"));
+        return Optional.of(Diagnostic.warning(
+                        YamlErrorCode.NO_SPACE_AFTER_COLON,
+                        "the character after this `:` is not an ASCII space",
+                        text.part(key.start(1) - 1, key.end(1)))
+                .label(code + " only looks like one")
+                .note("YAML does not treat it as whitespace, so all of this is one string")
+                .help("replace it with a space, or quote the string if this is intended"));
     }
 }

@@ -14,8 +14,7 @@ import java.util.function.Function;
  * @param node the arguments as written
  * @param deferred the templated scalars and their expected types
  */
-public record PartlyCheckedArguments<R extends Record>(
-        RecordSchema<R> schema, YamlNode node, List<Deferred> deferred) {
+public record PartlyCheckedArguments<R extends Record>(RecordSchema<R> schema, YamlNode node, List<Deferred> deferred) {
     /**
      * A scalar whose value is known only after rendering.
      *
@@ -32,8 +31,7 @@ public record PartlyCheckedArguments<R extends Record>(
      * Builds the record after replacing each deferred scalar with its rendered node (see {@link
      * YamlNodes#of}). If a rendered value is invalid, reports it at its template and returns empty.
      */
-    public Optional<R> complete(
-            Function<YamlNode.Scalar, YamlNode> rendered, DiagnosticCollector problems) {
+    public Optional<R> complete(Function<YamlNode.Scalar, YamlNode> rendered, DiagnosticCollector problems) {
         List<YamlNode.Scalar> open = deferred.stream().map(Deferred::scalar).toList();
         YamlNode full = YamlNodes.replace(node, s -> containsSame(open, s) ? rendered.apply(s) : s);
         return new PartlyCheckedArguments<>(schema, full, List.of()).record(problems);
@@ -46,8 +44,7 @@ public record PartlyCheckedArguments<R extends Record>(
     /** Builds the record from arguments without templates. */
     Optional<R> record(DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
-        Optional<Value> value =
-                new NodeDecoder(own, s -> false).decode(node, new DecodingTarget.Nested(schema));
+        Optional<Value> value = new NodeDecoder(own, s -> false).decode(node, new DecodingTarget.Nested(schema));
         problems.addAll(own);
         if (own.hasErrors() || !(value.orElse(null) instanceof Value.MapValue fields)) {
             return Optional.empty();
@@ -56,11 +53,10 @@ public record PartlyCheckedArguments<R extends Record>(
             return Optional.of(schema.construct(fields));
         } catch (IllegalArgumentException e) {
             String reason = e.getMessage();
-            problems.add(
-                    Diagnostic.error(
-                            YamlErrorCode.OUT_OF_RANGE,
-                            reason == null ? "these values are incompatible" : reason,
-                            node.span()));
+            problems.add(Diagnostic.error(
+                    YamlErrorCode.OUT_OF_RANGE,
+                    reason == null ? "these values are incompatible" : reason,
+                    node.span()));
             return Optional.empty();
         }
     }

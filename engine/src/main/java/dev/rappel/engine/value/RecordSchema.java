@@ -90,11 +90,9 @@ public final class RecordSchema<R extends Record> {
         }
         exclusiveGroups = List.copyOf(choices);
         try {
-            constructor =
-                    record.getDeclaredConstructor(
-                            Arrays.stream(record.getRecordComponents())
-                                    .map(RecordComponent::getType)
-                                    .toArray(Class<?>[]::new));
+            constructor = record.getDeclaredConstructor(Arrays.stream(record.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new));
             constructor.setAccessible(true);
         } catch (NoSuchMethodException e) {
             throw new IllegalArgumentException(record + " has no canonical constructor", e);
@@ -107,16 +105,16 @@ public final class RecordSchema<R extends Record> {
 
     private static Component component(String name, DecodingTarget shape, RecordComponent part) {
         Optional<String> byDefault =
-                Optional.ofNullable(part.getAnnotation(DefaultValue.class))
-                        .map(DefaultValue::value);
+                Optional.ofNullable(part.getAnnotation(DefaultValue.class)).map(DefaultValue::value);
         return new Component(
                 name,
                 shape.type(),
                 byDefault.isEmpty() && !(shape instanceof DecodingTarget.Maybe),
                 byDefault,
-                Optional.ofNullable(part.getAnnotation(Doc.class)).map(Doc::value).orElse(""),
-                Optional.ofNullable(part.getAnnotation(ExampleValue.class))
-                        .map(ExampleValue::value),
+                Optional.ofNullable(part.getAnnotation(Doc.class))
+                        .map(Doc::value)
+                        .orElse(""),
+                Optional.ofNullable(part.getAnnotation(ExampleValue.class)).map(ExampleValue::value),
                 Optional.ofNullable(part.getAnnotation(DefaultFromVariable.class))
                         .map(DefaultFromVariable::value));
     }
@@ -140,27 +138,20 @@ public final class RecordSchema<R extends Record> {
         DiagnosticCollector problems = new DiagnosticCollector();
         SourceText source = new SourceText("default of " + component.name, text);
         return YamlReader.read(source, YamlReader.Dialect.VARIABLES, problems)
-                .flatMap(
-                        n -> new NodeDecoder(problems, s -> false).decode(n, shape(component.name)))
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                record.getName()
-                                        + ": `"
-                                        + text
-                                        + "` is not a valid value for "
-                                        + component.name
-                                        + ": "
-                                        + problems.sorted()));
+                .flatMap(n -> new NodeDecoder(problems, s -> false).decode(n, shape(component.name)))
+                .orElseThrow(() -> new IllegalArgumentException(record.getName()
+                        + ": `"
+                        + text
+                        + "` is not a valid value for "
+                        + component.name
+                        + ": "
+                        + problems.sorted()));
     }
 
     Value defaultValue(Component component) {
         return defaults.computeIfAbsent(
                 component.name,
-                _ ->
-                        component
-                                .defaultText
-                                .map(text -> written(component, text))
-                                .orElseGet(Value.Nothing::new));
+                _ -> component.defaultText.map(text -> written(component, text)).orElseGet(Value.Nothing::new));
     }
 
     /** The arguments in the order of their declaration. */
@@ -179,7 +170,9 @@ public final class RecordSchema<R extends Record> {
 
     /** The record's {@link Doc} text, or an empty string. */
     public String doc() {
-        return Optional.ofNullable(record.getAnnotation(Doc.class)).map(Doc::value).orElse("");
+        return Optional.ofNullable(record.getAnnotation(Doc.class))
+                .map(Doc::value)
+                .orElse("");
     }
 
     public Class<R> record() {

@@ -18,8 +18,7 @@ sealed interface ScalarConverter {
      * @param label the text next to the carets
      * @param help hints on the correct syntax
      */
-    record Wrong(DiagnosticCode code, String title, String label, List<String> help)
-            implements ScalarConverter {}
+    record Wrong(DiagnosticCode code, String title, String label, List<String> help) implements ScalarConverter {}
 
     /** Converts a scalar. The caller must wrap the result if the scalar is marked secret. */
     static ScalarConverter of(YamlNode.Scalar scalar, ValueType type) {
@@ -29,8 +28,7 @@ sealed interface ScalarConverter {
             return new Done(plain ? YamlScalarRules.resolve(text) : new Value.Text(text));
         }
         if (type instanceof ValueType.Secret(ValueType of)) {
-            ScalarConverter open =
-                    of(new YamlNode.Scalar(text, scalar.style(), true, scalar.span()), of);
+            ScalarConverter open = of(new YamlNode.Scalar(text, scalar.style(), true, scalar.span()), of);
             return open instanceof Done(Value value) ? new Done(new Value.Secret(value)) : open;
         }
         if (plain && YamlScalarRules.isNothing(text) && type != ValueType.Simple.NOTHING) {
@@ -40,53 +38,46 @@ sealed interface ScalarConverter {
             case ValueType.Simple simple -> simple(simple, text, scalar);
             case ValueType.Choice(List<String> words) -> choice(text, words, scalar.secret());
             case ValueType.Secret(ValueType of) -> of(scalar, of);
-            case ValueType.ListType _, ValueType.Table _, ValueType.MapType _ ->
-                    structure(text, type, scalar);
+            case ValueType.ListType _, ValueType.Table _, ValueType.MapType _ -> structure(text, type, scalar);
         };
     }
 
-    private static ScalarConverter simple(
-            ValueType.Simple type, String text, YamlNode.Scalar scalar) {
+    private static ScalarConverter simple(ValueType.Simple type, String text, YamlNode.Scalar scalar) {
         return switch (type) {
             case TEXT, ANY -> new Done(new Value.Text(text));
             case PATH ->
-                    text.isEmpty() || text.indexOf('\0') >= 0
-                            ? wrong(type, scalar)
-                            : new Done(new Value.Text(text));
+                text.isEmpty() || text.indexOf('\0') >= 0 ? wrong(type, scalar) : new Done(new Value.Text(text));
             case INT ->
-                    YamlScalarRules.resolve(text) instanceof Value.Int number
-                            ? new Done(number)
-                            : wrong(type, scalar);
+                YamlScalarRules.resolve(text) instanceof Value.Int number ? new Done(number) : wrong(type, scalar);
             case DECIMAL -> decimal(text, scalar);
             case BOOL -> bool(text, scalar);
             case VERSION -> parsed(VersionNumber.parse(text), type, scalar);
             case DURATION ->
-                    parsed(
-                            DurationText.parse(text).map(d -> new Value.Time(d, text)),
-                            type,
-                            scalar,
-                            bare(text) ? List.of("add a unit: `" + text + "s`") : List.of());
+                parsed(
+                        DurationText.parse(text).map(d -> new Value.Time(d, text)),
+                        type,
+                        scalar,
+                        bare(text) ? List.of("add a unit: `" + text + "s`") : List.of());
             case SIZE ->
-                    parsed(
-                            DataSize.parse(text),
-                            type,
-                            scalar,
-                            bare(text) ? List.of("add a unit: `" + text + "MB`") : List.of());
+                parsed(
+                        DataSize.parse(text),
+                        type,
+                        scalar,
+                        bare(text) ? List.of("add a unit: `" + text + "MB`") : List.of());
             case MODE ->
-                    parsed(
-                            FileMode.parse(text),
-                            type,
-                            scalar,
-                            FileMode.applySymbolic(0644, text).stream()
-                                    .map(b ->
-                                            "the result depends on the current mode; a file with 0644 would get `"
-                                                    + FileMode.octal(b)
-                                                    + "`")
-                                    .toList());
+                parsed(
+                        FileMode.parse(text),
+                        type,
+                        scalar,
+                        FileMode.applySymbolic(0644, text).stream()
+                                .map(b -> "the result depends on the current mode; a file with 0644 would get `"
+                                        + FileMode.octal(b)
+                                        + "`")
+                                .toList());
             case NOTHING ->
-                    YamlScalarRules.isNothing(text) && scalar.style() == YamlNode.Style.PLAIN
-                            ? new Done(new Value.Nothing())
-                            : wrong(type, scalar);
+                YamlScalarRules.isNothing(text) && scalar.style() == YamlNode.Style.PLAIN
+                        ? new Done(new Value.Nothing())
+                        : wrong(type, scalar);
         };
     }
 
@@ -107,11 +98,10 @@ sealed interface ScalarConverter {
     private static ScalarConverter nothing(String text, ValueType type) {
         List<String> help = new ArrayList<>(List.of(howTo(type)));
         if (type == ValueType.Simple.TEXT) {
-            help =
-                    List.of(
-                            text.isEmpty()
-                                    ? "write \"\" for an empty string"
-                                    : "write \"" + text + "\" if you mean the string");
+            help = List.of(
+                    text.isEmpty()
+                            ? "write \"\" for an empty string"
+                            : "write \"" + text + "\" if you mean the string");
         }
         return new Wrong(
                 YamlErrorCode.NOTHING_WRITTEN,
@@ -124,8 +114,7 @@ sealed interface ScalarConverter {
         return wrong(type, scalar, List.of());
     }
 
-    private static ScalarConverter wrong(
-            ValueType type, YamlNode.Scalar scalar, List<String> more) {
+    private static ScalarConverter wrong(ValueType type, YamlNode.Scalar scalar, List<String> more) {
         List<String> help = new ArrayList<>(more);
         if (more.isEmpty()) {
             help.add(howTo(type));
@@ -152,24 +141,19 @@ sealed interface ScalarConverter {
         return TypeNames.example(type).map(e -> "for example: " + e).orElse("");
     }
 
-    private static ScalarConverter parsed(
-            Optional<? extends Value> value, ValueType type, YamlNode.Scalar scalar) {
+    private static ScalarConverter parsed(Optional<? extends Value> value, ValueType type, YamlNode.Scalar scalar) {
         return parsed(value, type, scalar, List.of());
     }
 
     private static ScalarConverter parsed(
-            Optional<? extends Value> value,
-            ValueType type,
-            YamlNode.Scalar scalar,
-            List<String> help) {
+            Optional<? extends Value> value, ValueType type, YamlNode.Scalar scalar, List<String> help) {
         return value.<ScalarConverter>map(Done::new).orElseGet(() -> wrong(type, scalar, help));
     }
 
     private static ScalarConverter decimal(String text, YamlNode.Scalar scalar) {
         return switch (YamlScalarRules.resolve(text)) {
             case Value.Decimal number -> new Done(number);
-            case Value.Int(long number, String written) ->
-                    new Done(new Value.Decimal(number, written));
+            case Value.Int(long number, String written) -> new Done(new Value.Decimal(number, written));
             default -> wrong(ValueType.Simple.DECIMAL, scalar);
         };
     }
@@ -200,10 +184,7 @@ sealed interface ScalarConverter {
     private static ScalarConverter structure(String text, ValueType type, YamlNode.Scalar scalar) {
         List<String> help = new ArrayList<>();
         if (type instanceof ValueType.ListType(ValueType of) && !(of instanceof ValueType.MapType)) {
-            help.add(
-                    scalar.secret()
-                            ? "write a list: [ … ]"
-                            : "write a list: [" + UntypedDecoder.shorten(text) + "]");
+            help.add(scalar.secret() ? "write a list: [ … ]" : "write a list: [" + UntypedDecoder.shorten(text) + "]");
         } else if (!scalar.secret() && text.matches("(?s)[A-Za-z_][A-Za-z0-9_.-]*:[^\\s/].*")) {
             help.add("a key needs a space after its `:`");
         }

@@ -182,8 +182,9 @@ public final class ScalarPositions {
             int indent = -1;
             for (int line = first; line <= last && indent < 0; line++) {
                 String content = source.lineText(line);
-                indent =
-                        content.isBlank() ? -1 : content.length() - content.stripLeading().length();
+                indent = content.isBlank()
+                        ? -1
+                        : content.length() - content.stripLeading().length();
             }
             indent = Math.max(0, indent);
             for (int line = first; line <= last; line++) {

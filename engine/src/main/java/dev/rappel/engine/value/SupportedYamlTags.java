@@ -56,23 +56,18 @@ final class SupportedYamlTags {
     }
 
     private static Diagnostic vault(SourceSpan span) {
-        return Diagnostic.error(
-                        YamlErrorCode.VAULT, "this value is encrypted with ansible-vault", span)
+        return Diagnostic.error(YamlErrorCode.VAULT, "this value is encrypted with ansible-vault", span)
                 .label("needs a vault password, which is not supported")
-                .help(
-                        "print it with `ansible -m debug -a var=NAME HOST` or `ansible-vault"
-                                + " decrypt`, keep it in a file that is not shared, and mark it"
-                                + " `!secret` there");
+                .help("print it with `ansible -m debug -a var=NAME HOST` or `ansible-vault"
+                        + " decrypt`, keep it in a file that is not shared, and mark it"
+                        + " `!secret` there");
     }
 
     private static Diagnostic refused(String tag, SourceSpan span) {
         String shown = tag.startsWith(CORE) ? "!!" + tag.substring(CORE.length()) : tag;
-        Diagnostic refused =
-                Diagnostic.error(
-                                YamlErrorCode.TAG,
-                                "the tag `" + UntypedDecoder.shorten(shown) + "` is not supported",
-                                span)
-                        .note("supported tags: `!secret`, `!unsafe` and `!!str`");
+        Diagnostic refused = Diagnostic.error(
+                        YamlErrorCode.TAG, "the tag `" + UntypedDecoder.shorten(shown) + "` is not supported", span)
+                .note("supported tags: `!secret`, `!unsafe` and `!!str`");
         if (shown.startsWith("!!python/") || shown.startsWith("!!java") || shown.contains(".")) {
             return refused.note("Rappel never instantiates classes from tags");
         }

@@ -11,11 +11,10 @@ import java.util.regex.Pattern;
  * is authoritative.
  */
 final class SyntaxErrorMasking {
-    private static final Pattern MARK =
-            Pattern.compile(
-                    "!secret\\b[ \\t]*|[A-Za-z0-9_-]{0,40}(?:passw(?:or)?d|passphrase|_pass|secret|token)"
-                            + "[A-Za-z0-9_-]{0,40}[\"']?[ \\t]{0,9}[:=][ \\t]*",
-                    Pattern.CASE_INSENSITIVE);
+    private static final Pattern MARK = Pattern.compile(
+            "!secret\\b[ \\t]*|[A-Za-z0-9_-]{0,40}(?:passw(?:or)?d|passphrase|_pass|secret|token)"
+                    + "[A-Za-z0-9_-]{0,40}[\"']?[ \\t]{0,9}[:=][ \\t]*",
+            Pattern.CASE_INSENSITIVE);
 
     private SyntaxErrorMasking() {}
 

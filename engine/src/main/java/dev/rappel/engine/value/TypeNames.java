@@ -23,16 +23,16 @@ public final class TypeNames {
             case ValueType.ListType(ValueType of) -> "a list of " + plural(of);
             case ValueType.Table(ValueType of) -> "a mapping of names to " + plural(of);
             case ValueType.MapType fields ->
-                    fields.fields().isEmpty()
-                            ? "a mapping"
-                            : "a mapping with "
-                                    + String.join(
-                                            ", ",
-                                            fields.fields().keySet().stream()
-                                                    .limit(5)
-                                                    .map(k -> "`" + k + "`")
-                                                    .toList())
-                                    + (fields.fields().size() > 5 ? ", …" : "");
+                fields.fields().isEmpty()
+                        ? "a mapping"
+                        : "a mapping with "
+                                + String.join(
+                                        ", ",
+                                        fields.fields().keySet().stream()
+                                                .limit(5)
+                                                .map(k -> "`" + k + "`")
+                                                .toList())
+                                + (fields.fields().size() > 5 ? ", …" : "");
             case ValueType.Choice(var words) -> "one of " + String.join(", ", words);
             case ValueType.Secret(ValueType of) -> name(of) + " (secret)";
         };
@@ -62,8 +62,7 @@ public final class TypeNames {
             case ValueType.Simple.PATH -> Optional.of("`/etc/hosts`");
             case ValueType.ListType _ -> Optional.of("`[a, b]`, or `- a` and `- b` on separate lines");
             case ValueType.Table _ -> Optional.of("one indented `name: value` per line");
-            case ValueType.Simple _, ValueType.Choice _, ValueType.MapType _, ValueType.Secret _ ->
-                    Optional.empty();
+            case ValueType.Simple _, ValueType.Choice _, ValueType.MapType _, ValueType.Secret _ -> Optional.empty();
         };
     }
 }

@@ -20,7 +20,8 @@ public final class UntypedDecoder {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalars.apply(scalar);
             case YamlNode.Sequence(List<YamlNode> items, var _) ->
-                    new Value.ListValue(items.stream().map(i -> fromNode(i, scalars)).toList());
+                new Value.ListValue(
+                        items.stream().map(i -> fromNode(i, scalars)).toList());
             case YamlNode.Mapping(List<YamlNode.Entry> entries, var _) -> {
                 SequencedMap<String, Value> fields = new LinkedHashMap<>();
                 entries.forEach(e -> fields.put(e.key().text(), fromNode(e.value(), scalars)));
@@ -31,10 +32,9 @@ public final class UntypedDecoder {
 
     /** Decodes a scalar. Only plain scalars can have a non-string type. */
     public static Value fromScalar(YamlNode.Scalar scalar) {
-        Value value =
-                scalar.style() == YamlNode.Style.PLAIN
-                        ? YamlScalarRules.resolve(scalar.text())
-                        : new Value.Text(scalar.text());
+        Value value = scalar.style() == YamlNode.Style.PLAIN
+                ? YamlScalarRules.resolve(scalar.text())
+                : new Value.Text(scalar.text());
         return scalar.secret() ? new Value.Secret(value) : value;
     }
 
@@ -45,7 +45,7 @@ public final class UntypedDecoder {
     public static Value map(Value value, UnaryOperator<Value> leaf) {
         return switch (value) {
             case Value.ListValue(List<Value> items) ->
-                    new Value.ListValue(items.stream().map(i -> map(i, leaf)).toList());
+                new Value.ListValue(items.stream().map(i -> map(i, leaf)).toList());
             case Value.MapValue(var fields) -> {
                 SequencedMap<String, Value> mapped = new LinkedHashMap<>();
                 fields.forEach((name, field) -> mapped.put(name, map(field, leaf)));
@@ -58,8 +58,7 @@ public final class UntypedDecoder {
     /** Describes a value in a message: {@code the number 5}; never a secret's text. */
     public static String describe(Value value) {
         return switch (value) {
-            case Value.Text(String text) ->
-                    text.isEmpty() ? "an empty string" : "the string " + quote(text);
+            case Value.Text(String text) -> text.isEmpty() ? "an empty string" : "the string " + quote(text);
             case Value.Int whole -> "the number " + shorten(whole.written());
             case Value.Decimal decimal -> "the number " + shorten(decimal.written());
             case Value.Bool bool -> "the boolean " + bool.written();

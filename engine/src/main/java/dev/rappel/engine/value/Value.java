@@ -15,8 +15,7 @@ import java.util.SequencedMap;
  */
 public sealed interface Value {
     /** A value that can be interpolated into a string. */
-    sealed interface Scalar extends Value
-            permits Text, Int, Decimal, Bool, Time, VersionNumber, DataSize, FileMode {
+    sealed interface Scalar extends Value permits Text, Int, Decimal, Bool, Time, VersionNumber, DataSize, FileMode {
         /** The characters as the user wrote them, without quotes. */
         String written();
     }

@@ -27,13 +27,11 @@ public final class ValueText {
             case Value.Nothing _ -> "null";
             case Value.Secret _ -> Value.Secret.MASK;
             case Value.ListValue(var items) ->
-                    items.stream()
-                            .map(ValueText::whole)
-                            .collect(Collectors.joining(", ", "[", "]"));
+                items.stream().map(ValueText::whole).collect(Collectors.joining(", ", "[", "]"));
             case Value.MapValue(var fields) ->
-                    fields.entrySet().stream()
-                            .map(e -> e.getKey() + ": " + whole(e.getValue()))
-                            .collect(Collectors.joining(", ", "{", "}"));
+                fields.entrySet().stream()
+                        .map(e -> e.getKey() + ": " + whole(e.getValue()))
+                        .collect(Collectors.joining(", ", "{", "}"));
         };
     }
 }

@@ -53,9 +53,7 @@ public record VersionNumber(List<Long> parts, String preRelease, String written)
             }
             parts.add(Long.parseLong(part));
         }
-        return parts.size() > MAX_PARTS
-                ? Optional.empty()
-                : Optional.of(new VersionNumber(parts, pre, written));
+        return parts.size() > MAX_PARTS ? Optional.empty() : Optional.of(new VersionNumber(parts, pre, written));
     }
 
     public long major() {
@@ -126,11 +124,10 @@ public record VersionNumber(List<Long> parts, String preRelease, String written)
         for (String part : text.split("\\.", -1)) {
             if (part.isEmpty()
                     || !part.chars()
-                            .allMatch(c ->
-                                    (c >= '0' && c <= '9')
-                                            || (c >= 'a' && c <= 'z')
-                                            || (c >= 'A' && c <= 'Z')
-                                            || c == '-')) {
+                            .allMatch(c -> (c >= '0' && c <= '9')
+                                    || (c >= 'a' && c <= 'z')
+                                    || (c >= 'A' && c <= 'Z')
+                                    || c == '-')) {
                 return false;
             }
         }

@@ -17,8 +17,7 @@ final class YamlErrorExplainer {
     private static final Pattern TEMPLATE = Pattern.compile("(?:^|[:\\-] +)(\\{\\{.*)$");
     private static final Pattern NO_SPACE =
             Pattern.compile("^[ ]*(?:- +)*([A-Za-z_][A-Za-z0-9_.-]*)(:)([^\\s:/\\\\].*)$");
-    private static final Pattern KEY_AND_VALUE =
-            Pattern.compile("^[ ]*(?:- +)*[^\\s:#'\"][^:#]*:[ ]+(\\S.*)$");
+    private static final Pattern KEY_AND_VALUE = Pattern.compile("^[ ]*(?:- +)*[^\\s:#'\"][^:#]*:[ ]+(\\S.*)$");
 
     private final SourceText source;
     private final int problemAt;
@@ -47,10 +46,7 @@ final class YamlErrorExplainer {
     }
 
     static Diagnostic unquotedTemplate(SourceText source, SourceSpan span) {
-        return Diagnostic.error(
-                        YamlErrorCode.UNQUOTED_TEMPLATE,
-                        "a value that begins with `{{` must be quoted",
-                        span)
+        return Diagnostic.error(YamlErrorCode.UNQUOTED_TEMPLATE, "a value that begins with `{{` must be quoted", span)
                 .label("YAML reads this brace as the start of a mapping")
                 .help("write it in quotes: " + quoted(span.text()));
     }
@@ -58,28 +54,25 @@ final class YamlErrorExplainer {
     private Optional<Diagnostic> quotes() {
         if (context.contains("quoted scalar") && problem.startsWith("found unexpected")) {
             char quote = charAt(contextAt);
-            return Optional.of(
-                    Diagnostic.error(
-                                    YamlErrorCode.UNCLOSED_QUOTE,
-                                    "this quote is never closed",
-                                    source.span(contextAt, Math.min(contextAt + 1, length())))
-                            .label("opened here")
-                            .help(
-                                    quote == '\''
-                                            ? "close it with `'`; an apostrophe inside single"
-                                                    + " quotes is written twice: `''`"
-                                            : "close it with `\"`; a quote inside double quotes is"
-                                                    + " written `\\\"`"));
+            return Optional.of(Diagnostic.error(
+                            YamlErrorCode.UNCLOSED_QUOTE,
+                            "this quote is never closed",
+                            source.span(contextAt, Math.min(contextAt + 1, length())))
+                    .label("opened here")
+                    .help(
+                            quote == '\''
+                                    ? "close it with `'`; an apostrophe inside single"
+                                            + " quotes is written twice: `''`"
+                                    : "close it with `\"`; a quote inside double quotes is" + " written `\\\"`"));
         }
         if (context.contains("double-quoted scalar")) {
             int from = Math.max(0, source.text().lastIndexOf('\\', problemAt));
-            return Optional.of(
-                    Diagnostic.error(
-                                    YamlErrorCode.ESCAPE,
-                                    "invalid escape sequence in a double-quoted string",
-                                    source.span(from, Math.min(problemAt + 1, length())))
-                            .help("a backslash is written `\\\\` in double quotes")
-                            .help("in single quotes, a backslash is literal"));
+            return Optional.of(Diagnostic.error(
+                            YamlErrorCode.ESCAPE,
+                            "invalid escape sequence in a double-quoted string",
+                            source.span(from, Math.min(problemAt + 1, length())))
+                    .help("a backslash is written `\\\\` in double quotes")
+                    .help("in single quotes, a backslash is literal"));
         }
         int before = problemAt - 1;
         while (before > 0 && charAt(before) == ' ') {
@@ -87,14 +80,12 @@ final class YamlErrorExplainer {
         }
         boolean scalar = problem.contains("<scalar>") || problem.contains("<alias>");
         if (scalar && before >= 0 && (charAt(before) == '"' || charAt(before) == '\'')) {
-            return Optional.of(
-                    error(
-                                    YamlErrorCode.UNCLOSED_QUOTE,
-                                    "text follows the closing quote",
-                                    source.span(problemAt, lineEnd(problemAt)))
-                            .label("the value ended before this")
-                            .help(
-                                    "quote the whole value; a `'` inside single quotes is written `''`"));
+            return Optional.of(error(
+                            YamlErrorCode.UNCLOSED_QUOTE,
+                            "text follows the closing quote",
+                            source.span(problemAt, lineEnd(problemAt)))
+                    .label("the value ended before this")
+                    .help("quote the whole value; a `'` inside single quotes is written `''`"));
         }
         return Optional.empty();
     }
@@ -120,8 +111,9 @@ final class YamlErrorExplainer {
         while (end < length() && charAt(end) == '\t') {
             end++;
         }
-        boolean indent =
-                source.lineText(source.line(at)).substring(0, at - lineStart(at)).isBlank();
+        boolean indent = source.lineText(source.line(at))
+                .substring(0, at - lineStart(at))
+                .isBlank();
         return Diagnostic.error(
                         YamlErrorCode.TAB_INDENTATION,
                         indent ? "tab used for indentation" : "tab before a value",
@@ -136,10 +128,7 @@ final class YamlErrorExplainer {
             Matcher found = TEMPLATE.matcher(source.lineText(line));
             if (found.find()) {
                 int from = source.lineStart(line) + found.start(1);
-                int to =
-                        source.lineStart(line)
-                                + found.group().stripTrailing().length()
-                                + found.start();
+                int to = source.lineStart(line) + found.group().stripTrailing().length() + found.start();
                 return Optional.of(unquotedTemplate(source, source.span(from, to)));
             }
         }
@@ -153,18 +142,15 @@ final class YamlErrorExplainer {
             int end = lineEnd(at);
             String rest = source.text().substring(at, end);
             String value = SyntaxErrorMasking.isIn(source.lineText(source.line(at))) ? "…" : rest;
-            return Optional.of(
-                    error(
-                                    YamlErrorCode.RESERVED_CHARACTER,
-                                    "a value cannot begin with `"
-                                            + rest.substring(0, rest.isEmpty() ? 0 : 1)
-                                            + "`",
-                                    source.span(at, Math.min(at + 1, length())))
-                            .label("this character is reserved in YAML")
-                            .help(
-                                    rest.startsWith("```")
-                                            ? "remove this line: it is a Markdown code fence"
-                                            : "quote the value: " + quoted(value)));
+            return Optional.of(error(
+                            YamlErrorCode.RESERVED_CHARACTER,
+                            "a value cannot begin with `" + rest.substring(0, rest.isEmpty() ? 0 : 1) + "`",
+                            source.span(at, Math.min(at + 1, length())))
+                    .label("this character is reserved in YAML")
+                    .help(
+                            rest.startsWith("```")
+                                    ? "remove this line: it is a Markdown code fence"
+                                    : "quote the value: " + quoted(value)));
         }
         return Optional.empty();
     }
@@ -180,26 +166,21 @@ final class YamlErrorExplainer {
             if (key.matches() && !key.group(3).startsWith("/")) {
                 int start = source.lineStart(line);
                 Optional<Diagnostic> odd =
-                        NonBreakingSpaceCheck.afterColon(
-                                source.span(start + key.start(1), start + key.end(3)));
+                        NonBreakingSpaceCheck.afterColon(source.span(start + key.start(1), start + key.end(3)));
                 if (odd.isPresent()) {
                     return odd.map(Diagnostic::asError);
                 }
-                return Optional.of(
-                        Diagnostic.error(
-                                        YamlErrorCode.NO_SPACE_AFTER_COLON,
-                                        "no space after the `:`",
-                                        source.span(start + key.start(2), start + key.end(2)))
-                                .label("a space is missing here")
-                                .note("without it, this is a single string and not a key")
-                                .help(
-                                        "write `"
-                                                + key.group(1)
-                                                + ": "
-                                                + (SyntaxErrorMasking.isIn(key.group())
-                                                        ? "…"
-                                                        : shown(key.group(3)))
-                                                + "`"));
+                return Optional.of(Diagnostic.error(
+                                YamlErrorCode.NO_SPACE_AFTER_COLON,
+                                "no space after the `:`",
+                                source.span(start + key.start(2), start + key.end(2)))
+                        .label("a space is missing here")
+                        .note("without it, this is a single string and not a key")
+                        .help("write `"
+                                + key.group(1)
+                                + ": "
+                                + (SyntaxErrorMasking.isIn(key.group()) ? "…" : shown(key.group(3)))
+                                + "`"));
             }
         }
         int start = lineStart(problemAt);
@@ -209,32 +190,24 @@ final class YamlErrorExplainer {
             if (before.matches() && start + before.start(1) <= problemAt) {
                 String value =
                         SyntaxErrorMasking.isIn(line) ? "…" : before.group(1).stripTrailing();
-                return Optional.of(
-                        error(
-                                        YamlErrorCode.COLON_IN_VALUE,
-                                        "`: ` inside an unquoted value",
-                                        source.span(problemAt, Math.min(problemAt + 1, length())))
-                                .label("YAML reads this as a second key on the line")
-                                .help("quote the value: " + quoted(value)));
+                return Optional.of(error(
+                                YamlErrorCode.COLON_IN_VALUE,
+                                "`: ` inside an unquoted value",
+                                source.span(problemAt, Math.min(problemAt + 1, length())))
+                        .label("YAML reads this as a second key on the line")
+                        .help("quote the value: " + quoted(value)));
             }
-            return Optional.of(
-                    above(
-                            error(
-                                            YamlErrorCode.INDENTATION,
-                                            "a key is not allowed here",
-                                            source.span(indentEnd(problemAt), problemAt))
-                                    .label("its indentation matches none of the lines above")
-                                    .help(
-                                            "keys of the same mapping must start in the same column")));
+            return Optional.of(above(error(
+                            YamlErrorCode.INDENTATION,
+                            "a key is not allowed here",
+                            source.span(indentEnd(problemAt), problemAt))
+                    .label("its indentation matches none of the lines above")
+                    .help("keys of the same mapping must start in the same column")));
         }
         return Optional.of(
-                error(
-                                YamlErrorCode.MISSING_COLON,
-                                "a key without `:`",
-                                source.span(contextAt, lineEnd(contextAt)))
+                error(YamlErrorCode.MISSING_COLON, "a key without `:`", source.span(contextAt, lineEnd(contextAt)))
                         .label("read as a key because it is aligned with other keys")
-                        .help(
-                                "write `key: value`, or indent it further if it continues the value above"));
+                        .help("write `key: value`, or indent it further if it continues the value above"));
     }
 
     private Optional<Diagnostic> brackets() {
@@ -244,79 +217,58 @@ final class YamlErrorExplainer {
         }
         int bracket = bracketBefore(problemAt);
         SourceSpan open = source.span(bracket, Math.min(bracket + 1, length()));
-        if (problemAt >= source.text().stripTrailing().length()
-                || problem.contains("<stream end>")) {
+        if (problemAt >= source.text().stripTrailing().length() || problem.contains("<stream end>")) {
             return Optional.of(
-                    Diagnostic.error(
-                                    YamlErrorCode.UNCLOSED_BRACKET,
-                                    "`" + open.text() + "` is never closed",
-                                    open)
+                    Diagnostic.error(YamlErrorCode.UNCLOSED_BRACKET, "`" + open.text() + "` is never closed", open)
                             .label("opened here")
                             .help("close it with `" + (open.text().equals("[") ? "]" : "}") + "`"));
         }
-        return Optional.of(
-                error(
-                                YamlErrorCode.UNCLOSED_BRACKET,
-                                "`,` or `" + (open.text().equals("[") ? "]" : "}") + "` is missing",
-                                source.span(problemAt, Math.min(problemAt + 1, length())))
-                        .label("before this")
-                        .related(open, "opened here")
-                        .help("a string that contains brackets or commas must be quoted"));
+        return Optional.of(error(
+                        YamlErrorCode.UNCLOSED_BRACKET,
+                        "`,` or `" + (open.text().equals("[") ? "]" : "}") + "` is missing",
+                        source.span(problemAt, Math.min(problemAt + 1, length())))
+                .label("before this")
+                .related(open, "opened here")
+                .help("a string that contains brackets or commas must be quoted"));
     }
 
     private Optional<Diagnostic> indentation() {
         SourceSpan here = source.span(problemAt, Math.max(problemAt, lineEnd(problemAt)));
         if (problem.startsWith("sequence entries are not allowed")) {
-            return Optional.of(
-                    error(YamlErrorCode.INDENTATION, "a list item is not allowed here", here)
-                            .help("put each `- item` on its own line, in the same column")
-                            .help("if this is a string that begins with `-`, quote it"));
+            return Optional.of(error(YamlErrorCode.INDENTATION, "a list item is not allowed here", here)
+                    .help("put each `- item` on its own line, in the same column")
+                    .help("if this is a string that begins with `-`, quote it"));
         }
         if (problem.startsWith("mapping keys are not allowed")) {
             return Optional.of(
-                    error(
-                                    YamlErrorCode.RESERVED_CHARACTER,
-                                    "`?` starts a key, which is not allowed here",
-                                    here)
+                    error(YamlErrorCode.RESERVED_CHARACTER, "`?` starts a key, which is not allowed here", here)
                             .help("if this is a string that begins with `?`, quote it"));
         }
-        if (!problem.startsWith("expected <block end>")
-                && !problem.startsWith("expected '<document start>'")) {
+        if (!problem.startsWith("expected <block end>") && !problem.startsWith("expected '<document start>'")) {
             return Optional.empty();
         }
         char c = charAt(problemAt);
         if (c == ':') {
             return Optional.of(
-                    error(
-                                    YamlErrorCode.KEY_NOT_TEXT,
-                                    "a key is missing",
-                                    source.span(problemAt, problemAt + 1))
+                    error(YamlErrorCode.KEY_NOT_TEXT, "a key is missing", source.span(problemAt, problemAt + 1))
                             .label("expected a key before the `:`"));
         }
         if (c == '}' || c == ']' || c == ',') {
-            return Optional.of(
-                    error(
-                                    YamlErrorCode.UNCLOSED_BRACKET,
-                                    "`" + c + "` without an opening bracket",
-                                    source.span(problemAt, problemAt + 1))
-                            .help("remove it, or quote the value that it belongs to"));
+            return Optional.of(error(
+                            YamlErrorCode.UNCLOSED_BRACKET,
+                            "`" + c + "` without an opening bracket",
+                            source.span(problemAt, problemAt + 1))
+                    .help("remove it, or quote the value that it belongs to"));
         }
-        Diagnostic wrong =
-                error(
-                                YamlErrorCode.INDENTATION,
-                                "this line does not match the structure above it",
-                                here)
-                        .label("in column " + source.column(problemAt));
+        Diagnostic wrong = error(YamlErrorCode.INDENTATION, "this line does not match the structure above it", here)
+                .label("in column " + source.column(problemAt));
         if (problem.startsWith("expected <block end>")) {
             String kind = context.contains("mapping") ? "mapping" : "list";
-            wrong =
-                    wrong.related(
-                            source.span(contextAt, contextAt),
-                            "the " + kind + " begins here, in column " + source.column(contextAt));
+            wrong = wrong.related(
+                    source.span(contextAt, contextAt),
+                    "the " + kind + " begins here, in column " + source.column(contextAt));
         }
-        return Optional.of(
-                wrong.help(
-                        "align sibling keys or items in the same column, and indent with spaces"));
+        return Optional.of(wrong.help("align sibling keys or items in the same column, and indent with spaces"));
     }
 
     /**
@@ -325,45 +277,35 @@ final class YamlErrorExplainer {
     private Optional<Diagnostic> marks() {
         char c = charAt(contextAt);
         if (context.startsWith("while scanning an") && (c == '*' || c == '&')) {
-            return Optional.of(
-                    error(
-                                    YamlErrorCode.RESERVED_CHARACTER,
-                                    "`" + c + "` is a YAML indicator here",
-                                    source.span(contextAt, Math.min(contextAt + 1, length())))
-                            .label(c == '*' ? "read as an alias" : "read as an anchor")
-                            .help(
-                                    "if this is a string, quote it: "
-                                            + quoted(
-                                                    source.text()
-                                                            .substring(
-                                                                    contextAt,
-                                                                    lineEnd(contextAt)))));
+            return Optional.of(error(
+                            YamlErrorCode.RESERVED_CHARACTER,
+                            "`" + c + "` is a YAML indicator here",
+                            source.span(contextAt, Math.min(contextAt + 1, length())))
+                    .label(c == '*' ? "read as an alias" : "read as an anchor")
+                    .help("if this is a string, quote it: "
+                            + quoted(source.text().substring(contextAt, lineEnd(contextAt)))));
         }
-        if (context.startsWith("while scanning a tag")
-                || problem.startsWith("found undefined tag handle")) {
+        if (context.startsWith("while scanning a tag") || problem.startsWith("found undefined tag handle")) {
             int at = c == '!' ? contextAt : problemAt;
-            return Optional.of(
-                    error(YamlErrorCode.TAG, "invalid tag", source.span(at, lineEnd(at)))
-                            .note("supported tags: `!secret`, `!unsafe` and `!!str`")
-                            .help("if this is a string that begins with `!`, quote it"));
+            return Optional.of(error(YamlErrorCode.TAG, "invalid tag", source.span(at, lineEnd(at)))
+                    .note("supported tags: `!secret`, `!unsafe` and `!!str`")
+                    .help("if this is a string that begins with `!`, quote it"));
         }
         if (context.startsWith("while scanning a block scalar")) {
-            return Optional.of(
-                    error(
-                                    YamlErrorCode.YAML_SYNTAX,
-                                    "unexpected text after `|` or `>`",
-                                    source.span(problemAt, lineEnd(problemAt)))
-                            .label("the content must start on the next line, indented")
-                            .help("if this is a string that begins with `|` or `>`, quote it"));
+            return Optional.of(error(
+                            YamlErrorCode.YAML_SYNTAX,
+                            "unexpected text after `|` or `>`",
+                            source.span(problemAt, lineEnd(problemAt)))
+                    .label("the content must start on the next line, indented")
+                    .help("if this is a string that begins with `|` or `>`, quote it"));
         }
         if (problem.startsWith("expected the node content")) {
-            return Optional.of(
-                    error(
-                                    YamlErrorCode.YAML_SYNTAX,
-                                    "a value is missing",
-                                    source.span(problemAt, Math.min(problemAt + 1, length())))
-                            .label("before this")
-                            .help("if this is a string that begins with this character, quote it"));
+            return Optional.of(error(
+                            YamlErrorCode.YAML_SYNTAX,
+                            "a value is missing",
+                            source.span(problemAt, Math.min(problemAt + 1, length())))
+                    .label("before this")
+                    .help("if this is a string that begins with this character, quote it"));
         }
         return Optional.empty();
     }
@@ -373,19 +315,18 @@ final class YamlErrorExplainer {
      */
     private Diagnostic above(Diagnostic wrong) {
         int[] lines = lines();
-        if (lines.length < 2 || !KEY_AND_VALUE.matcher(source.lineText(lines[1])).matches()) {
+        if (lines.length < 2
+                || !KEY_AND_VALUE.matcher(source.lineText(lines[1])).matches()) {
             return wrong;
         }
         int start = source.lineStart(lines[1]);
         String text = source.lineText(lines[1]).stripTrailing();
         int indent = text.length() - text.stripLeading().length();
-        return wrong.related(
-                source.span(start + indent, start + text.length()), "this key already has a value");
+        return wrong.related(source.span(start + indent, start + text.length()), "this key already has a value");
     }
 
     private Diagnostic unknown() {
-        if (problem.startsWith("found incompatible")
-                || problem.startsWith("found duplicate YAML")) {
+        if (problem.startsWith("found incompatible") || problem.startsWith("found duplicate YAML")) {
             return error(
                             YamlErrorCode.YAML_SYNTAX,
                             "unsupported `%YAML` directive",
@@ -442,10 +383,7 @@ final class YamlErrorExplainer {
             return "…";
         }
         return value.length() > 60
-                ? value.substring(
-                                0,
-                                value.offsetByCodePoints(
-                                        0, Math.min(50, value.codePointCount(0, value.length()))))
+                ? value.substring(0, value.offsetByCodePoints(0, Math.min(50, value.codePointCount(0, value.length()))))
                         + "…"
                 : value;
     }
@@ -471,7 +409,8 @@ final class YamlErrorExplainer {
     }
 
     private int lineEnd(int at) {
-        int end = lineStart(at) + source.lineText(source.line(at)).stripTrailing().length();
+        int end =
+                lineStart(at) + source.lineText(source.line(at)).stripTrailing().length();
         return Math.max(at, end);
     }
 }

@@ -38,9 +38,8 @@ final class YamlMappingBuilder {
         }
         if (scalar.text().isEmpty() && scalar.style() == YamlNode.Style.PLAIN) {
             if (!reported) {
-                problems.add(
-                        Diagnostic.error(YamlErrorCode.KEY_NOT_TEXT, "a key is missing", key.span())
-                                .label("expected a key before the `:`"));
+                problems.add(Diagnostic.error(YamlErrorCode.KEY_NOT_TEXT, "a key is missing", key.span())
+                        .label("expected a key before the `:`"));
             }
             return;
         }
@@ -48,16 +47,13 @@ final class YamlMappingBuilder {
         // If the caller continues despite the error, the last value wins, as in Ansible.
         own.put(scalar.text(), new YamlNode.Entry(first == null ? scalar : first.key(), value));
         if (first != null) {
-            problems.add(
-                    Diagnostic.error(
-                                    YamlErrorCode.DUPLICATE_KEY,
-                                    "`"
-                                            + UntypedDecoder.shorten(scalar.text())
-                                            + "` appears twice in this mapping",
-                                    key.span())
-                            .label("duplicate key")
-                            .related(first.key().span(), "first defined here")
-                            .help("keep one of the two"));
+            problems.add(Diagnostic.error(
+                            YamlErrorCode.DUPLICATE_KEY,
+                            "`" + UntypedDecoder.shorten(scalar.text()) + "` appears twice in this mapping",
+                            key.span())
+                    .label("duplicate key")
+                    .related(first.key().span(), "first defined here")
+                    .help("keep one of the two"));
         }
     }
 
@@ -72,26 +68,19 @@ final class YamlMappingBuilder {
     private void merge(YamlNode.Scalar key, YamlNode value) {
         if (dialect == YamlReader.Dialect.PLAYBOOK) {
             problems.add(
-                    Diagnostic.error(
-                                    YamlErrorCode.MERGE_KEY,
-                                    "merge keys are not allowed in a playbook",
-                                    key.span())
+                    Diagnostic.error(YamlErrorCode.MERGE_KEY, "merge keys are not allowed in a playbook", key.span())
                             .note("a task must be readable without looking elsewhere")
                             .help("write the keys out; merge keys are allowed in `vars_files`"));
             return;
         }
-        List<YamlNode> sources =
-                value instanceof YamlNode.Sequence many ? many.items() : List.of(value);
+        List<YamlNode> sources = value instanceof YamlNode.Sequence many ? many.items() : List.of(value);
         for (YamlNode source : sources) {
             if (source instanceof YamlNode.Mapping mapping) {
                 mapping.entries().forEach(e -> merged.putIfAbsent(e.key().text(), e));
             } else {
-                problems.add(
-                        Diagnostic.error(
-                                        YamlErrorCode.MERGE_KEY,
-                                        "`<<` takes a mapping or a list of mappings",
-                                        key.span())
-                                .related(source.span(), "this is neither"));
+                problems.add(Diagnostic.error(
+                                YamlErrorCode.MERGE_KEY, "`<<` takes a mapping or a list of mappings", key.span())
+                        .related(source.span(), "this is neither"));
             }
         }
     }

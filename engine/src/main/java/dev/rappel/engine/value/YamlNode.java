@@ -27,8 +27,7 @@ public sealed interface YamlNode {
      * @param secret whether it is marked {@code !secret}
      * @param verbatim whether it is marked {@code !unsafe} and so is never treated as a template
      */
-    record Scalar(String text, Style style, boolean secret, boolean verbatim, SourceSpan span)
-            implements YamlNode {
+    record Scalar(String text, Style style, boolean secret, boolean verbatim, SourceSpan span) implements YamlNode {
         public Scalar(String text, Style style, boolean secret, SourceSpan span) {
             this(text, style, secret, false, span);
         }

@@ -128,35 +128,26 @@ final class YamlNodeBuilder {
         Anchored target = anchors.get(event.getAnchor());
         YamlNode missing = new YamlNode.Scalar("", YamlNode.Style.PLAIN, false, span);
         if (target == null) {
-            Diagnostic unknown =
-                    Diagnostic.error(
-                                    YamlErrorCode.UNKNOWN_ALIAS,
-                                    "no `&"
-                                            + UntypedDecoder.shorten(event.getAnchor())
-                                            + "` is defined before this alias",
-                                    span)
-                            .label("undefined alias");
-            problems.add(
-                    DidYouMean.question(event.getAnchor(), anchors.keySet())
-                            .map(unknown::help)
-                            .orElse(
-                                    unknown.help(
-                                            "if this is a string that begins with `*`, quote it: \"*"
-                                                    + UntypedDecoder.shorten(event.getAnchor())
-                                                    + "\"")));
+            Diagnostic unknown = Diagnostic.error(
+                            YamlErrorCode.UNKNOWN_ALIAS,
+                            "no `&" + UntypedDecoder.shorten(event.getAnchor()) + "` is defined before this alias",
+                            span)
+                    .label("undefined alias");
+            problems.add(DidYouMean.question(event.getAnchor(), anchors.keySet())
+                    .map(unknown::help)
+                    .orElse(unknown.help("if this is a string that begins with `*`, quote it: \"*"
+                            + UntypedDecoder.shorten(event.getAnchor())
+                            + "\"")));
             return new Built(missing, 1);
         }
         YamlNode node = target.node;
         if (node == null) {
-            problems.add(
-                    Diagnostic.error(
-                                    YamlErrorCode.CONTAINS_ITSELF,
-                                    "`&"
-                                            + UntypedDecoder.shorten(event.getAnchor())
-                                            + "` contains itself",
-                                    span)
-                            .label("this alias is inside the value it refers to")
-                            .related(target.span, "which begins here"));
+            problems.add(Diagnostic.error(
+                            YamlErrorCode.CONTAINS_ITSELF,
+                            "`&" + UntypedDecoder.shorten(event.getAnchor()) + "` contains itself",
+                            span)
+                    .label("this alias is inside the value it refers to")
+                    .related(target.span, "which begins here"));
             return new Built(missing, 1);
         }
         if (!(node instanceof YamlNode.Scalar) && ++aliases > dialect.aliases) {
@@ -174,14 +165,13 @@ final class YamlNodeBuilder {
     private YamlNode.Scalar scalar(ScalarEvent event, SupportedYamlTags.Marks outer) {
         int start = contentStart(event, event.getTag() != null);
         SupportedYamlTags.Marks marks = tag(event, event.getTag(), outer, true);
-        YamlNode.Style style =
-                switch (event.getScalarStyle()) {
-                    case SINGLE_QUOTED -> YamlNode.Style.SINGLE_QUOTED;
-                    case DOUBLE_QUOTED, JSON_SCALAR_STYLE -> YamlNode.Style.DOUBLE_QUOTED;
-                    case LITERAL -> YamlNode.Style.LITERAL;
-                    case FOLDED -> YamlNode.Style.FOLDED;
-                    case PLAIN -> YamlNode.Style.PLAIN;
-                };
+        YamlNode.Style style = switch (event.getScalarStyle()) {
+            case SINGLE_QUOTED -> YamlNode.Style.SINGLE_QUOTED;
+            case DOUBLE_QUOTED, JSON_SCALAR_STYLE -> YamlNode.Style.DOUBLE_QUOTED;
+            case LITERAL -> YamlNode.Style.LITERAL;
+            case FOLDED -> YamlNode.Style.FOLDED;
+            case PLAIN -> YamlNode.Style.PLAIN;
+        };
         int end = trimmed(start, offsets.end(event));
         if (style == YamlNode.Style.PLAIN && SupportedYamlTags.isText(event.getTag())) {
             style = YamlNode.Style.SINGLE_QUOTED;
@@ -191,19 +181,15 @@ final class YamlNodeBuilder {
             source.hide(start, end);
         }
         if (event.getAnchor() != null && event.getValue().isEmpty() && start == end) {
-            problems.add(
-                    Diagnostic.warning(
-                                    YamlErrorCode.EMPTY_ANCHOR,
-                                    "`&"
-                                            + UntypedDecoder.shorten(event.getAnchor())
-                                            + "` has no value",
-                                    source.span(offsets.start(event), start))
-                            .label("nothing follows this anchor, so the value is null")
-                            .note("`&name` gives a name to the value after it")
-                            .help(
-                                    "indent the value under it, remove the anchor, or quote it if it is a string: \"&"
-                                            + event.getAnchor()
-                                            + "\""));
+            problems.add(Diagnostic.warning(
+                            YamlErrorCode.EMPTY_ANCHOR,
+                            "`&" + UntypedDecoder.shorten(event.getAnchor()) + "` has no value",
+                            source.span(offsets.start(event), start))
+                    .label("nothing follows this anchor, so the value is null")
+                    .note("`&name` gives a name to the value after it")
+                    .help("indent the value under it, remove the anchor, or quote it if it is a string: \"&"
+                            + event.getAnchor()
+                            + "\""));
         }
         if (style == YamlNode.Style.PLAIN) {
             NonBreakingSpaceCheck.afterColon(span).ifPresent(problems::add);
@@ -217,8 +203,7 @@ final class YamlNodeBuilder {
             return outer;
         }
         int start = offsets.start(event);
-        return SupportedYamlTags.read(
-                source, start, contentStart(event, true), tag, scalar, outer, problems);
+        return SupportedYamlTags.read(source, start, contentStart(event, true), tag, scalar, outer, problems);
     }
 
     private Built sequence(SequenceStartEvent event, int depth, SupportedYamlTags.Marks outer) {
@@ -255,9 +240,7 @@ final class YamlNodeBuilder {
         SourceSpan span = source.span(start, end);
         if (event.isFlow() && isTemplate(start)) {
             problems.add(YamlErrorExplainer.unquotedTemplate(source, span));
-            YamlNode text =
-                    new YamlNode.Scalar(
-                            span.text(), YamlNode.Style.DOUBLE_QUOTED, marks.secret(), true, span);
+            YamlNode text = new YamlNode.Scalar(span.text(), YamlNode.Style.DOUBLE_QUOTED, marks.secret(), true, span);
             return counted(text, own, event);
         }
         return counted(new YamlNode.Mapping(entries.entries(), span), own, event);
@@ -284,9 +267,7 @@ final class YamlNodeBuilder {
 
     /** A flow collection ends at its bracket, a block collection where its last value ends. */
     private int end(Event last, boolean flow, int start) {
-        return flow
-                ? Math.max(start, offsets.end(last))
-                : trimmed(start, Math.max(start, offsets.start(last)));
+        return flow ? Math.max(start, offsets.end(last)) : trimmed(start, Math.max(start, offsets.start(last)));
     }
 
     /** Returns the end offset without the trailing whitespace that the parser includes. */

@@ -21,13 +21,13 @@ public final class YamlNodes {
         return switch (node) {
             case YamlNode.Scalar scalar -> by.apply(scalar);
             case YamlNode.Sequence(List<YamlNode> items, SourceSpan span) ->
-                    new YamlNode.Sequence(items.stream().map(i -> replace(i, by)).toList(), span);
+                new YamlNode.Sequence(items.stream().map(i -> replace(i, by)).toList(), span);
             case YamlNode.Mapping(List<YamlNode.Entry> entries, SourceSpan span) ->
-                    new YamlNode.Mapping(
-                            entries.stream()
-                                    .map(e -> new YamlNode.Entry(e.key(), replace(e.value(), by)))
-                                    .toList(),
-                            span);
+                new YamlNode.Mapping(
+                        entries.stream()
+                                .map(e -> new YamlNode.Entry(e.key(), replace(e.value(), by)))
+                                .toList(),
+                        span);
         };
     }
 
@@ -36,9 +36,9 @@ public final class YamlNodes {
         return switch (node) {
             case YamlNode.Scalar scalar -> Stream.of(scalar);
             case YamlNode.Sequence(List<YamlNode> items, var _) ->
-                    items.stream().flatMap(YamlNodes::scalars);
+                items.stream().flatMap(YamlNodes::scalars);
             case YamlNode.Mapping(List<YamlNode.Entry> entries, var _) ->
-                    entries.stream().flatMap(e -> scalars(e.value()));
+                entries.stream().flatMap(e -> scalars(e.value()));
         };
     }
 
@@ -50,8 +50,7 @@ public final class YamlNodes {
     private static YamlNode of(Value value, boolean secret, SourceSpan at) {
         return switch (value) {
             case Value.Secret hidden -> of(hidden.reveal(), true, at);
-            case Value.Nothing _ ->
-                    new YamlNode.Scalar("null", YamlNode.Style.PLAIN, secret, true, at);
+            case Value.Nothing _ -> new YamlNode.Scalar("null", YamlNode.Style.PLAIN, secret, true, at);
             case Value.Text(String text) -> text(text, secret, at);
             case Value.Int(var _, String written) -> plain(written, secret, at);
             case Value.Decimal(var _, String written) -> plain(written, secret, at);
@@ -61,13 +60,13 @@ public final class YamlNodes {
             case DataSize size -> text(size.written(), secret, at);
             case FileMode mode -> text(mode.written(), secret, at);
             case Value.ListValue(List<Value> items) ->
-                    new YamlNode.Sequence(items.stream().map(i -> of(i, secret, at)).toList(), at);
+                new YamlNode.Sequence(items.stream().map(i -> of(i, secret, at)).toList(), at);
             case Value.MapValue fields ->
-                    new YamlNode.Mapping(
-                            fields.fields().entrySet().stream()
-                                    .map(e -> entry(e, secret, at))
-                                    .toList(),
-                            at);
+                new YamlNode.Mapping(
+                        fields.fields().entrySet().stream()
+                                .map(e -> entry(e, secret, at))
+                                .toList(),
+                        at);
         };
     }
 

@@ -70,19 +70,16 @@ public final class YamlReader {
     }
 
     /** Reads a file that must contain exactly one document. */
-    public static Optional<YamlNode> read(
-            SourceText source, Dialect dialect, DiagnosticCollector problems) {
+    public static Optional<YamlNode> read(SourceText source, Dialect dialect, DiagnosticCollector problems) {
         return documents(source, dialect, true, problems).stream().findFirst();
     }
 
     /** Reads the documents of a file, stopping at the first that cannot be parsed. */
-    public static List<YamlNode> readAll(
-            SourceText source, Dialect dialect, DiagnosticCollector problems) {
+    public static List<YamlNode> readAll(SourceText source, Dialect dialect, DiagnosticCollector problems) {
         return documents(source, dialect, false, problems);
     }
 
-    private static List<YamlNode> documents(
-            SourceText source, Dialect dialect, boolean one, DiagnosticCollector all) {
+    private static List<YamlNode> documents(SourceText source, Dialect dialect, boolean one, DiagnosticCollector all) {
         DiagnosticCollector problems = new DiagnosticCollector();
         List<YamlNode> found = inOrder(source, dialect, one, problems);
         problems.sorted().forEach(all::add);
@@ -104,8 +101,7 @@ public final class YamlReader {
         for (long read = text.length(); ; read += text.length()) {
             DiagnosticCollector found = new DiagnosticCollector();
             try {
-                List<YamlNode> nodes =
-                        parsed(source, text.toString(), offsets, dialect, one, found);
+                List<YamlNode> nodes = parsed(source, text.toString(), offsets, dialect, one, found);
                 problems.addAll(found);
                 return nodes;
             } catch (MarkedYAMLException e) {
@@ -136,10 +132,7 @@ public final class YamlReader {
         while (before >= 0 && (text.charAt(before) == ' ' || text.charAt(before) == '\t')) {
             before--;
         }
-        if (at >= text.length()
-                || text.charAt(at) != '\t'
-                || before < 0
-                || "\r\n".indexOf(text.charAt(before)) >= 0) {
+        if (at >= text.length() || text.charAt(at) != '\t' || before < 0 || "\r\n".indexOf(text.charAt(before)) >= 0) {
             return false;
         }
         for (int i = at; i < text.length() && text.charAt(i) == '\t'; i++) {
@@ -195,12 +188,9 @@ public final class YamlReader {
         return found;
     }
 
-    private static List<YamlNode> empty(
-            SourceText source, Dialect dialect, DiagnosticCollector problems) {
+    private static List<YamlNode> empty(SourceText source, Dialect dialect, DiagnosticCollector problems) {
         if (dialect == Dialect.PLAYBOOK) {
-            problems.add(
-                    Diagnostic.error(
-                            YamlErrorCode.EMPTY_DOCUMENT, "the file is empty", source.span(0, 0)));
+            problems.add(Diagnostic.error(YamlErrorCode.EMPTY_DOCUMENT, "the file is empty", source.span(0, 0)));
             return List.of();
         }
         return List.of(new YamlNode.Scalar("", YamlNode.Style.PLAIN, false, source.span(0, 0)));
@@ -212,8 +202,7 @@ public final class YamlReader {
     }
 
     private static Diagnostic second(SourceSpan here, SourceSpan first) {
-        return Diagnostic.error(
-                        YamlErrorCode.MANY_DOCUMENTS, "a second document in the same file", here)
+        return Diagnostic.error(YamlErrorCode.MANY_DOCUMENTS, "a second document in the same file", here)
                 .label("it begins here")
                 .related(first, "the first one begins here")
                 .help("remove this `---`, or move the rest to a separate file");
@@ -221,7 +210,6 @@ public final class YamlReader {
 
     private static Diagnostic unreadable(SourceText source, int at) {
         int place = Math.min(at, source.text().length());
-        return Diagnostic.error(
-                YamlErrorCode.YAML_SYNTAX, "invalid YAML", source.span(place, place));
+        return Diagnostic.error(YamlErrorCode.YAML_SYNTAX, "invalid YAML", source.span(place, place));
     }
 }

@@ -20,27 +20,21 @@ import java.util.regex.Pattern;
  * text; and dates are strings in the format that {@code ansible-inventory} prints.
  */
 public final class YamlScalarRules {
-    private static final Set<String> TRUE =
-            Set.of("yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
-    private static final Set<String> FALSE =
-            Set.of("no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
+    private static final Set<String> TRUE = Set.of("yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
+    private static final Set<String> FALSE = Set.of("no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
     private static final Set<String> NULL = Set.of("", "~", "null", "Null", "NULL");
 
     private static final Pattern WHOLE =
-            Pattern.compile(
-                    "[-+]?0b[01_]++|[-+]?0[0-7_]++|[-+]?(?:0|[1-9][0-9_]*+)|[-+]?0x[0-9a-fA-F_]++"
-                            + "|[-+]?[1-9][0-9_]*+(?::[0-5]?[0-9])++");
-    private static final Pattern DECIMAL =
-            Pattern.compile(
-                    "[-+]?[0-9][0-9_]*+\\.[0-9_]*+(?:[eE][-+][0-9]++)?"
-                            + "|\\.[0-9][0-9_]*+(?:[eE][-+][0-9]++)?"
-                            + "|[-+]?[0-9][0-9_]*+(?::[0-5]?[0-9])++\\.[0-9_]*+"
-                            + "|[-+]?\\.(?:inf|Inf|INF)|\\.(?:nan|NaN|NAN)");
+            Pattern.compile("[-+]?0b[01_]++|[-+]?0[0-7_]++|[-+]?(?:0|[1-9][0-9_]*+)|[-+]?0x[0-9a-fA-F_]++"
+                    + "|[-+]?[1-9][0-9_]*+(?::[0-5]?[0-9])++");
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?[0-9][0-9_]*+\\.[0-9_]*+(?:[eE][-+][0-9]++)?"
+            + "|\\.[0-9][0-9_]*+(?:[eE][-+][0-9]++)?"
+            + "|[-+]?[0-9][0-9_]*+(?::[0-5]?[0-9])++\\.[0-9_]*+"
+            + "|[-+]?\\.(?:inf|Inf|INF)|\\.(?:nan|NaN|NAN)");
     private static final Pattern TIMESTAMP =
-            Pattern.compile(
-                    "([0-9]{4})-([0-9][0-9]?)-([0-9][0-9]?)(?:(?:[Tt]|[ \\t]+)([0-9][0-9]?)"
-                            + ":([0-9][0-9]):([0-9][0-9])(?:\\.([0-9]*))?"
-                            + "(?:[ \\t]*(Z|([-+])([0-9][0-9]?)(?::([0-9][0-9]))?))?)?");
+            Pattern.compile("([0-9]{4})-([0-9][0-9]?)-([0-9][0-9]?)(?:(?:[Tt]|[ \\t]+)([0-9][0-9]?)"
+                    + ":([0-9][0-9]):([0-9][0-9])(?:\\.([0-9]*))?"
+                    + "(?:[ \\t]*(Z|([-+])([0-9][0-9]?)(?::([0-9][0-9]))?))?)?");
 
     private YamlScalarRules() {}
 
@@ -167,22 +161,19 @@ public final class YamlScalarRules {
         String micros = fraction.isEmpty() ? "0" : (fraction + "000000").substring(0, 6);
         LocalDateTime time = date.atTime(number(form, 4), number(form, 5), number(form, 6));
         StringBuilder text = new StringBuilder();
-        text.append(
-                String.format(
-                        Locale.ROOT,
-                        "%sT%02d:%02d:%02d",
-                        time.toLocalDate(),
-                        time.getHour(),
-                        time.getMinute(),
-                        time.getSecond()));
+        text.append(String.format(
+                Locale.ROOT,
+                "%sT%02d:%02d:%02d",
+                time.toLocalDate(),
+                time.getHour(),
+                time.getMinute(),
+                time.getSecond()));
         if (Integer.parseInt(micros) != 0) {
             text.append('.').append(micros);
         }
         if (form.group(9) != null) {
             String minutes = form.group(11) == null ? "00" : form.group(11);
-            text.append(
-                    String.format(
-                            Locale.ROOT, "%s%02d:%s", form.group(9), number(form, 10), minutes));
+            text.append(String.format(Locale.ROOT, "%s%02d:%s", form.group(9), number(form, 10), minutes));
         } else if (form.group(8) != null) {
             text.append("+00:00");
         }

@@ -41,10 +41,7 @@ final class EventJsonTest {
             ObjectNode common = object.objectNode();
             less.propertyStream()
                     .filter(field -> object.has(field.getKey()))
-                    .forEach(field ->
-                            common.set(
-                                    field.getKey(),
-                                    common(object.get(field.getKey()), field.getValue())));
+                    .forEach(field -> common.set(field.getKey(), common(object.get(field.getKey()), field.getValue())));
             return common;
         }
         if (whole instanceof ArrayNode array && brief.size() == array.size()) {

@@ -17,35 +17,16 @@ import org.junit.jupiter.api.Test;
 final class NextCommandsTest {
     private static final Instant AT = Instant.EPOCH;
     private static final RollbackRecipe BACK =
-            new RollbackRecipe(
-                    Optional.of("back.yml"),
-                    List.of(),
-                    List.of(),
-                    List.of("archive"),
-                    Optional.empty());
+            new RollbackRecipe(Optional.of("back.yml"), List.of(), List.of(), List.of("archive"), Optional.empty());
     private static final RollbackRecipe REMOVE =
-            new RollbackRecipe(
-                    Optional.empty(), List.of(), List.of(), List.of(), Optional.of("remove"));
+            new RollbackRecipe(Optional.empty(), List.of(), List.of(), List.of(), Optional.of("remove"));
 
     private final KnownSecrets secrets = new KnownSecrets();
 
     private List<String> lines(List<String> extra, Event... events) {
-        PlanRequest request =
-                new PlanRequest(
-                        List.of("roll.yml"),
-                        List.of("prod"),
-                        Optional.of("db:!h3"),
-                        extra,
-                        List.of(),
-                        List.of(),
-                        false);
-        Plan plan =
-                new Plan(
-                        "7K3",
-                        AT,
-                        request,
-                        List.of(new Plan.FileHash("/site/prod/hosts.yml", "0")),
-                        List.of());
+        PlanRequest request = new PlanRequest(
+                List.of("roll.yml"), List.of("prod"), Optional.of("db:!h3"), extra, List.of(), List.of(), false);
+        Plan plan = new Plan("7K3", AT, request, List.of(new Plan.FileHash("/site/prod/hosts.yml", "0")), List.of());
         return new NextCommands(plan, secrets)
                 .afterStop("R", RunState.after(List.of(events))).stream()
                         .map(NextCommand::line)
@@ -88,27 +69,26 @@ final class NextCommandsTest {
         secrets.add("hunter2");
         assertThat(lines(List.of("password=hunter2")))
                 .hasSize(2)
-                .allSatisfy(line ->
-                        assertThat(line)
-                                .contains("password=" + SecretMasker.MASK)
-                                .doesNotContain("hunter2"));
+                .allSatisfy(line -> assertThat(line)
+                        .contains("password=" + SecretMasker.MASK)
+                        .doesNotContain("hunter2"));
     }
 
     @Test
     void only_hosts_with_an_unfinished_change_in_this_play_are_named() {
         Event play = new Event.PlayStarted(AT, 1, "Join", List.of("h1", "h2", "h4"), true);
-        assertThat(lines(List.of(), change("h1"), act("h1"), rollback(REMOVE), play)).hasSize(2);
-        assertThat(
-                        lines(
-                                        List.of(),
-                                        change("h1"),
-                                        act("h1"),
-                                        rollback(REMOVE),
-                                        play,
-                                        change("h2"),
-                                        new Event.HostDone(AT, 1, "h2"),
-                                        change("h4"))
-                                .getLast())
+        assertThat(lines(List.of(), change("h1"), act("h1"), rollback(REMOVE), play))
+                .hasSize(2);
+        assertThat(lines(
+                                List.of(),
+                                change("h1"),
+                                act("h1"),
+                                rollback(REMOVE),
+                                play,
+                                change("h2"),
+                                new Event.HostDone(AT, 1, "h2"),
+                                change("h4"))
+                        .getLast())
                 .endsWith(" -e remove=h4");
     }
 }

@@ -15,14 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Journals written by earlier versions can be read in full. */
 final class ReleasedJournalTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private RecordedRun run(String name) throws Exception {
         Path journal = folder.resolve(name);
-        try (InputStream packed =
-                Objects.requireNonNull(
-                        ReleasedJournalTest.class.getResourceAsStream(
-                                "/released/" + name + ".jsonl.gz"))) {
+        try (InputStream packed = Objects.requireNonNull(
+                ReleasedJournalTest.class.getResourceAsStream("/released/" + name + ".jsonl.gz"))) {
             long _ = Files.copy(new GZIPInputStream(packed), journal);
         }
         return RecordedRun.read(journal).orElseThrow();
@@ -68,8 +67,7 @@ final class ReleasedJournalTest {
                 .isInstanceOfSatisfying(
                         RecordedRun.State.Ended.class,
                         ended ->
-                                assertThat(ended.failure().orElseThrow().kind())
-                                        .isEqualTo(Failure.Kind.STUCK));
+                                assertThat(ended.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK));
         assertThat(run.hosts())
                 .containsExactly(
                         new HostSummary("etcd1", HostStatus.UNTOUCHED, 0, 2, 0),

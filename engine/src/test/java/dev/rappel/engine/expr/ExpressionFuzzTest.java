@@ -21,11 +21,10 @@ final class ExpressionFuzzTest {
         Optional<Expression> read = Samples.read(text, ValueType.Simple.ANY, problems);
         assertThat(read.isPresent()).isEqualTo(!problems.hasErrors());
         problems.sorted().forEach(d -> assertThat(d.span()).isPresent());
-        read.map(e -> e.evaluate(ALL))
-                .ifPresent(outcome -> {
-                    if (outcome instanceof EvaluationResult.Failed(var diagnostic)) {
-                        assertThat(diagnostic.span()).isPresent();
-                    }
-                });
+        read.map(e -> e.evaluate(ALL)).ifPresent(outcome -> {
+            if (outcome instanceof EvaluationResult.Failed(var diagnostic)) {
+                assertThat(diagnostic.span()).isPresent();
+            }
+        });
     }
 }

@@ -65,11 +65,10 @@ final class ExpressionTest {
                 .as(text)
                 .isInstanceOfSatisfying(
                         EvaluationResult.Known.class,
-                        known ->
-                                assertThat(known.value())
-                                        .isInstanceOfSatisfying(
-                                                Value.Scalar.class,
-                                                s -> assertThat(s.written()).isEqualTo(written)));
+                        known -> assertThat(known.value())
+                                .isInstanceOfSatisfying(
+                                        Value.Scalar.class,
+                                        s -> assertThat(s.written()).isEqualTo(written)));
     }
 
     @ParameterizedTest
@@ -90,13 +89,10 @@ final class ExpressionTest {
             })
     void fails_at_run_time(String text, String code, String place) {
         assertThat(Samples.expression(text).evaluate(ALL))
-                .isInstanceOfSatisfying(
-                        EvaluationResult.Failed.class,
-                        failed -> {
-                            assertThat(failed.diagnostic().code().id()).isEqualTo(code);
-                            assertThat(failed.diagnostic().span().orElseThrow().text())
-                                    .isEqualTo(place);
-                        });
+                .isInstanceOfSatisfying(EvaluationResult.Failed.class, failed -> {
+                    assertThat(failed.diagnostic().code().id()).isEqualTo(code);
+                    assertThat(failed.diagnostic().span().orElseThrow().text()).isEqualTo(place);
+                });
     }
 
     @Test
@@ -107,8 +103,7 @@ final class ExpressionTest {
         assertThat(Samples.expression("db.is_leader || count == 3").evaluate(later))
                 .isEqualTo(new EvaluationResult.Known(new Value.Bool(true)));
         assertThat(unknown("count == 3 && db.is_leader", later)).containsExactly("db.is_leader");
-        assertThat(unknown("result.rc == 0 && db.version.minor > 3", later))
-                .containsExactly("db.version", "result");
+        assertThat(unknown("result.rc == 0 && db.version.minor > 3", later)).containsExactly("db.version", "result");
         assertThat(unknown("[result.rc].all(c, c == 0)", later)).containsExactly("result");
         assertThat(unknown("db.version", later)).containsExactly("db.version");
     }
@@ -120,10 +115,7 @@ final class ExpressionTest {
     @Test
     void strings_derived_from_a_secret_are_secret_but_comparisons_are_not() {
         EvaluationResult text = Samples.expression("'Bearer ' + token").evaluate(ALL);
-        assertThat(text)
-                .isEqualTo(
-                        new EvaluationResult.Known(
-                                new Value.Secret(new Value.Text("Bearer hunter2"))));
+        assertThat(text).isEqualTo(new EvaluationResult.Known(new Value.Secret(new Value.Text("Bearer hunter2"))));
         assertThat(text.toString()).doesNotContain("hunter2");
         assertThat(Samples.expression("size(token)").evaluate(ALL).toString()).doesNotContain("7");
         assertThat(Samples.expression("token != ''").evaluate(ALL))
@@ -133,8 +125,7 @@ final class ExpressionTest {
     @Test
     void a_secret_value_under_a_plain_name_is_a_secret_too() {
         NameBindings hidden = ALL.with("name", new Value.Secret(new Value.Text("hunter2")));
-        assertThat(Samples.expression("name + '!'").evaluate(hidden).toString())
-                .doesNotContain("hunter2");
+        assertThat(Samples.expression("name + '!'").evaluate(hidden).toString()).doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -142,8 +133,7 @@ final class ExpressionTest {
     void a_failure_does_not_leak_a_secret(String text) {
         EvaluationResult outcome = Samples.expression(text).evaluate(ALL);
         assertThat(outcome).isInstanceOf(EvaluationResult.Failed.class);
-        assertThat(((EvaluationResult.Failed) outcome).diagnostic().title())
-                .doesNotContain("hunter2");
+        assertThat(((EvaluationResult.Failed) outcome).diagnostic().title()).doesNotContain("hunter2");
         assertThat(outcome.toString()).doesNotContain("hunter2");
     }
 
@@ -189,9 +179,8 @@ final class ExpressionTest {
 
     @Test
     void checks_a_dynamic_result_at_run_time() {
-        Expression condition =
-                Samples.read("anything", ValueType.Simple.BOOL, new DiagnosticCollector())
-                        .orElseThrow();
+        Expression condition = Samples.read("anything", ValueType.Simple.BOOL, new DiagnosticCollector())
+                .orElseThrow();
         assertThat(code(condition.evaluate(ALL))).isEqualTo("R0422");
         assertThat(condition.evaluate(ALL.with("anything", new Value.Bool(true))))
                 .isEqualTo(new EvaluationResult.Known(new Value.Bool(true)));
@@ -199,20 +188,17 @@ final class ExpressionTest {
 
     @Test
     void lists_the_referenced_variables() {
-        assertThat(
-                        Samples.expression("members.all(m, m.ready) && db.version.minor > count")
-                                .names())
+        assertThat(Samples.expression("members.all(m, m.ready) && db.version.minor > count")
+                        .names())
                 .containsExactly("members", "db.version", "count");
     }
 
     @Test
     void reports_the_values_read_by_their_full_path() {
-        assertThat(
-                        Samples.expression(
-                                        "members.all(m, m.ready) && answer.code < ports.client"
-                                                + " && db.version.minor > 3")
-                                .read(ALL)
-                                .keySet())
+        assertThat(Samples.expression(
+                                "members.all(m, m.ready) && answer.code < ports.client" + " && db.version.minor > 3")
+                        .read(ALL)
+                        .keySet())
                 .containsExactly("members", "answer.code", "ports.client", "db.version");
     }
 
@@ -225,14 +211,13 @@ final class ExpressionTest {
     void a_variable_may_be_called_like_a_type_or_a_function(String name) {
         NameScope scope = NameScope.empty().with(name, ValueType.Simple.INT);
         DiagnosticCollector problems = new DiagnosticCollector();
-        Expression expression =
-                Expression.compile(
-                                name + " == 4",
-                                (_, _) -> new dev.rappel.engine.text.SourceText("x", "").all(),
-                                scope,
-                                ValueType.Simple.BOOL,
-                                problems)
-                        .orElseThrow(() -> new AssertionError(problems.sorted().toString()));
+        Expression expression = Expression.compile(
+                        name + " == 4",
+                        (_, _) -> new dev.rappel.engine.text.SourceText("x", "").all(),
+                        scope,
+                        ValueType.Simple.BOOL,
+                        problems)
+                .orElseThrow(() -> new AssertionError(problems.sorted().toString()));
         assertThat(expression.evaluate(NameBindings.of(Map.of(name, new Value.Int(4)))))
                 .isEqualTo(new EvaluationResult.Known(new Value.Bool(true)));
     }
@@ -261,9 +246,7 @@ final class ExpressionTest {
             })
     void finds_the_fields_that_it_selects(String text, String path, boolean selects) {
         String[] steps = path.split("\\.", -1);
-        assertThat(
-                        Samples.expression(text)
-                                .selects(steps[0], Arrays.copyOfRange(steps, 1, steps.length)))
+        assertThat(Samples.expression(text).selects(steps[0], Arrays.copyOfRange(steps, 1, steps.length)))
                 .isEqualTo(selects);
     }
 }

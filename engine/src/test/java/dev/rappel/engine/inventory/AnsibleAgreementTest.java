@@ -84,8 +84,7 @@ final class AnsibleAgreementTest {
         Inventory inventory = read(of);
         HostGroup top = inventory.group(HostGroup.ALL).orElseThrow();
         AnsibleInventoryView view = new AnsibleInventoryView(inventory);
-        assertThat(String.join("\n", view.graph(top, false)) + "\n")
-                .isEqualTo(of.expected("graph.txt"));
+        assertThat(String.join("\n", view.graph(top, false)) + "\n").isEqualTo(of.expected("graph.txt"));
         String vars = of.expected("graph-vars.txt");
         if (of.name().equals("secrets")) {
             vars = masked(vars);
@@ -102,9 +101,8 @@ final class AnsibleAgreementTest {
         Inventory inventory = read(of);
         String name = expected.fieldNames().next();
         Host host = inventory.host(name).orElseThrow();
-        JsonNode shown =
-                new com.fasterxml.jackson.databind.ObjectMapper()
-                        .readTree(new AnsibleInventoryView(inventory).host(host));
+        JsonNode shown = new com.fasterxml.jackson.databind.ObjectMapper()
+                .readTree(new AnsibleInventoryView(inventory).host(host));
         if (!of.name().equals("secrets")) {
             assertThat(shown).isEqualTo(expected.get(name));
         }
@@ -117,7 +115,8 @@ final class AnsibleAgreementTest {
     record Selected(AnsibleCase of, JsonNode row) {
         @Override
         public String toString() {
-            return of + " " + row.get("pattern").asText() + " " + row.get("limit").asText();
+            return of + " " + row.get("pattern").asText() + " "
+                    + row.get("limit").asText();
         }
     }
 
@@ -138,13 +137,11 @@ final class AnsibleAgreementTest {
         Inventory inventory = read(selected.of());
         DiagnosticCollector problems = new DiagnosticCollector();
         HostPattern pattern = HostPattern.parse(text, problems).orElseThrow();
-        Optional<HostLimit> limit =
-                limited.isEmpty() ? Optional.empty() : HostLimit.parse(limited, problems);
-        List<String> hosts =
-                (limit.isPresent()
-                                ? pattern.select(inventory, limit.get(), problems)
-                                : pattern.select(inventory, problems))
-                        .stream().map(Host::name).toList();
+        Optional<HostLimit> limit = limited.isEmpty() ? Optional.empty() : HostLimit.parse(limited, problems);
+        List<String> hosts = (limit.isPresent()
+                        ? pattern.select(inventory, limit.get(), problems)
+                        : pattern.select(inventory, problems))
+                .stream().map(Host::name).toList();
         List<String> expected = new ArrayList<>();
         // Ansible ends with an error where a position does not exist.
         selected.row().get("hosts").forEach(host -> expected.add(host.asText()));

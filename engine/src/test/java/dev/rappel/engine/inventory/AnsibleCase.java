@@ -44,13 +44,14 @@ record AnsibleCase(Path folder) {
             }
         }
         Inventory inventory = InventoryReader.read(sources, problems);
-        return playbook.isPresent()
-                ? inventory.besidePlaybook(playbook.get(), problems)
-                : inventory;
+        return playbook.isPresent() ? inventory.besidePlaybook(playbook.get(), problems) : inventory;
     }
 
     private List<String> lines(String file) {
-        return text(folder.resolve(file)).lines().filter(line -> !line.isEmpty()).toList();
+        return text(folder.resolve(file))
+                .lines()
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     String expected(String file) {

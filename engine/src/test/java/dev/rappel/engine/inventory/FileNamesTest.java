@@ -11,17 +11,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FileNamesTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
     @Test
     void an_undecodable_file_name_is_reported() throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts"), "web1\n");
         Path variables = Files.createDirectory(folder.resolve("host_vars"));
-        Process touch =
-                new ProcessBuilder("sh", "-c", ": >\"$(printf 'web\\377.yml')\"")
-                        .directory(variables.toFile())
-                        .start();
+        Process touch = new ProcessBuilder("sh", "-c", ": >\"$(printf 'web\\377.yml')\"")
+                .directory(variables.toFile())
+                .start();
         assertThat(touch.waitFor()).isZero();
         InventoryReader.read(List.of(hosts.toString()), problems);
         assertThat(problems.sorted())
@@ -34,9 +35,7 @@ final class FileNamesTest {
     @Test
     void an_invalid_path_does_not_crash() {
         InventoryReader.read(List.of("a\0b", "", " "), problems);
-        assertThat(problems.sorted())
-                .extracting(Diagnostic::code)
-                .containsOnly(InventoryErrorCode.NOT_FOUND);
+        assertThat(problems.sorted()).extracting(Diagnostic::code).containsOnly(InventoryErrorCode.NOT_FOUND);
         assertThat(HostLimit.parse("@a\0b", problems)).isEmpty();
     }
 

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** As projects of Ansible's often lie: inventories, playbooks and variables in one folder. */
 final class GroupAndHostVarsReaderTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
     @BeforeEach
@@ -38,9 +40,7 @@ final class GroupAndHostVarsReaderTest {
     void an_error_in_it_is_reported_once() throws IOException {
         Files.writeString(folder.resolve("group_vars/all.yml"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");
         read();
-        assertThat(problems.sorted())
-                .extracting(Diagnostic::code)
-                .containsExactly(InventoryErrorCode.ENCRYPTED);
+        assertThat(problems.sorted()).extracting(Diagnostic::code).containsExactly(InventoryErrorCode.ENCRYPTED);
     }
 
     @Test

@@ -21,12 +21,9 @@ import java.util.Optional;
  * a regular expression on purpose, and its steps are counted.
  */
 final class InventoryFuzzTest {
-    private static final Inventory SMALL =
-            InventoryReader.read(
-                    new SourceText(
-                            "hosts",
-                            "[web]\nweb[1:3]\n[db]\ndb1\n2001:db8::1\n[all_of:children]\nweb\ndb\n"),
-                    new DiagnosticCollector());
+    private static final Inventory SMALL = InventoryReader.read(
+            new SourceText("hosts", "[web]\nweb[1:3]\n[db]\ndb1\n2001:db8::1\n[all_of:children]\nweb\ndb\n"),
+            new DiagnosticCollector());
 
     @FuzzTest(maxDuration = "4m")
     void an_ini_inventory_loads_or_is_explained(byte[] bytes) {

@@ -60,30 +60,23 @@ final class InventoryGoldenTest {
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory =
                 InventoryReader.read(List.of(ROOT.resolve("connection.yml").toString()), problems);
-        inventory
-                .hosts()
-                .forEach(host -> ConnectionSettings.of(host, inventory.vars(host), problems));
+        inventory.hosts().forEach(host -> ConnectionSettings.of(host, inventory.vars(host), problems));
         assertThat(printed(problems)).doesNotContain("hunter2");
         Golden.check("inventory/connection.yml.txt", printed(problems));
     }
 
     @Test
     void each_wrong_pattern_is_explained() throws IOException {
-        Inventory inventory =
-                InventoryReader.read(
-                        new SourceText(
-                                "hosts",
-                                """
-                                [web]
-                                w1
-                                w2
-                                w3
-                                [empty]
-                                [db]
-                                db1
-                                aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaab
-                                """),
-                        new DiagnosticCollector());
+        Inventory inventory = InventoryReader.read(new SourceText("hosts", """
+            [web]
+            w1
+            w2
+            w3
+            [empty]
+            [db]
+            db1
+            aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaab
+            """), new DiagnosticCollector());
         StringBuilder text = new StringBuilder();
         for (String line : Files.readString(ROOT.resolve("pattern.pattern")).split("\n", -1)) {
             DiagnosticCollector problems = new DiagnosticCollector();
@@ -105,35 +98,26 @@ final class InventoryGoldenTest {
         Files.writeString(folder.resolve("group_vars/all"), "$ANSIBLE_VAULT;1.1;AES256\n00\n");
         DiagnosticCollector problems = new DiagnosticCollector();
         InventoryReader.read(List.of(folder.resolve("hosts").toString()), problems);
-        Golden.check(
-                "inventory/vars-files.txt", printed(problems).replace(folder.toString(), "inv"));
+        Golden.check("inventory/vars-files.txt", printed(problems).replace(folder.toString(), "inv"));
     }
 
     @Test
-    void connection_settings_in_ansible_cfg_give_a_warning(@TempDir Path folder)
-            throws IOException {
-        Files.writeString(
-                folder.resolve("ansible.cfg"),
-                """
-                [defaults]
-                remote_user = ops
-                private_key_file=~/.ssh/ops
-                host_key_checking = False
-                [ssh_connection]
-                ssh_args = -o ControlMaster=auto -o ControlPersist=60s
-                """);
+    void connection_settings_in_ansible_cfg_give_a_warning(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("ansible.cfg"), """
+            [defaults]
+            remote_user = ops
+            private_key_file=~/.ssh/ops
+            host_key_checking = False
+            [ssh_connection]
+            ssh_args = -o ControlMaster=auto -o ControlPersist=60s
+            """);
         DiagnosticCollector problems = new DiagnosticCollector();
-        Inventory inventory =
-                InventoryReader.read(
-                        new SourceText(
-                                "hosts", "h1 ansible_ssh_private_key_file=~/.ssh/other\nh2\n"),
-                        problems);
+        Inventory inventory = InventoryReader.read(
+                new SourceText("hosts", "h1 ansible_ssh_private_key_file=~/.ssh/other\nh2\n"), problems);
         ConnectionSettingsCheck check = new ConnectionSettingsCheck(folder);
         inventory.hosts().forEach(host -> check.used(host, inventory.vars(host)));
         check.report(problems);
-        Golden.check(
-                "inventory/ansible-config.txt",
-                printed(problems).replace(folder.toString(), "inv"));
+        Golden.check("inventory/ansible-config.txt", printed(problems).replace(folder.toString(), "inv"));
     }
 
     @Test
@@ -144,8 +128,7 @@ final class InventoryGoldenTest {
         Files.writeString(folder.resolve("limit"), "# nobody\n\n");
         DiagnosticCollector problems = new DiagnosticCollector();
         String at = folder + "/";
-        InventoryReader.read(
-                List.of(at + "host.yml", at + "empty", at + "hosts.yml", "h[3:1],"), problems);
+        InventoryReader.read(List.of(at + "host.yml", at + "empty", at + "hosts.yml", "h[3:1],"), problems);
         HostLimit.parse("@" + at + "limit", problems);
         HostLimit.parse("@" + at + "nolimit", problems);
         Golden.check("inventory/sources.txt", printed(problems).replace(folder.toString(), "inv"));

@@ -20,7 +20,10 @@ final class InventoryGrowthTest {
     private static String ini(int hosts) {
         StringBuilder text = new StringBuilder("[web]\n");
         for (int i = 0; i < hosts; i++) {
-            text.append("web").append(i).append(" ansible_host=10.0.0.1 number=").append(i);
+            text.append("web")
+                    .append(i)
+                    .append(" ansible_host=10.0.0.1 number=")
+                    .append(i);
             text.append(" list='[1, 2]'\n");
         }
         for (int group = 0; group < hosts / 10; group++) {
@@ -28,7 +31,11 @@ final class InventoryGrowthTest {
             for (int i = 0; i < 10; i++) {
                 text.append("web").append(group * 10 + i).append('\n');
             }
-            text.append("[rack").append(group).append(":vars]\nrack=").append(group).append('\n');
+            text.append("[rack")
+                    .append(group)
+                    .append(":vars]\nrack=")
+                    .append(group)
+                    .append('\n');
         }
         text.append("[racks:children]\n");
         for (int group = 0; group < hosts / 10; group++) {
@@ -56,12 +63,12 @@ final class InventoryGrowthTest {
         for (Host host : inventory.hosts()) {
             seen += inventory.vars(host).values().size();
         }
-        for (String pattern :
-                List.of("all", "web*", "~web\\d+$", "web:!web7", "all:&web", "web[5:]")) {
+        for (String pattern : List.of("all", "web*", "~web\\d+$", "web:!web7", "all:&web", "web[5:]")) {
             HostPattern parsed = HostPattern.parse(pattern, problems).orElseThrow();
             seen += parsed.select(inventory, problems).size();
         }
-        return seen + new AnsibleInventoryView(inventory).list(inventory.hosts()).length();
+        return seen
+                + new AnsibleInventoryView(inventory).list(inventory.hosts()).length();
     }
 
     /** Nanoseconds of this thread's processor time, the least of a few runs. */
@@ -96,18 +103,13 @@ final class InventoryGrowthTest {
 
     @Test
     void a_long_list_of_names_takes_work_in_proportion_to_its_size() {
-        Inventory inventory =
-                InventoryReader.read(
-                        new SourceText("hosts.ini", ini(LARGE)), new DiagnosticCollector());
+        Inventory inventory = InventoryReader.read(new SourceText("hosts.ini", ini(LARGE)), new DiagnosticCollector());
         StringBuilder names = new StringBuilder("~none");
         for (int i = 0; i < 1_000; i++) {
             names.append(",web").append(i);
         }
         DiagnosticCollector problems = new DiagnosticCollector();
-        assertThat(
-                        HostPattern.parse(names.toString(), problems)
-                                .orElseThrow()
-                                .select(inventory, problems))
+        assertThat(HostPattern.parse(names.toString(), problems).orElseThrow().select(inventory, problems))
                 .hasSize(1_000);
     }
 }

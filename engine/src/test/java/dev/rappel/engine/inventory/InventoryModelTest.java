@@ -59,9 +59,7 @@ final class InventoryModelTest {
                 for (int i = first; i <= last; i += step) {
                     values.add(digits(i, width));
                 }
-                yield new Piece(
-                        "[" + digits(first, width) + ":" + digits(last, width) + step(step) + "]",
-                        values);
+                yield new Piece("[" + digits(first, width) + ":" + digits(last, width) + step(step) + "]", values);
             }
         };
     }
@@ -71,9 +69,7 @@ final class InventoryModelTest {
     }
 
     private static String digits(int number, int width) {
-        return width == 0
-                ? Integer.toString(number)
-                : String.format(Locale.ROOT, "%0" + width + "d", number);
+        return width == 0 ? Integer.toString(number) : String.format(Locale.ROOT, "%0" + width + "d", number);
     }
 
     @Test
@@ -177,10 +173,8 @@ final class InventoryModelTest {
         for (long seed = 0; seed < ROUNDS; seed++) {
             Random random = new Random(seed);
             World world = World.of(random);
-            Inventory inventory =
-                    InventoryReader.read(
-                            new SourceText("hosts.ini", world.ini(Map.of(), Map.of())),
-                            new DiagnosticCollector());
+            Inventory inventory = InventoryReader.read(
+                    new SourceText("hosts.ini", world.ini(Map.of(), Map.of())), new DiagnosticCollector());
             if (world.all().isEmpty()) {
                 continue;
             }
@@ -191,13 +185,9 @@ final class InventoryModelTest {
             }
             String text = String.join(random.nextBoolean() ? "," : ":", parts);
             DiagnosticCollector problems = new DiagnosticCollector();
-            List<String> found =
-                    HostPattern.parse(text, problems)
-                            .orElseThrow()
-                            .select(inventory, problems)
-                            .stream()
-                            .map(Host::name)
-                            .toList();
+            List<String> found = HostPattern.parse(text, problems).orElseThrow().select(inventory, problems).stream()
+                    .map(Host::name)
+                    .toList();
             assertThat(Set.copyOf(found))
                     .as("seed %d: %s in\n%s", seed, text, world)
                     .isEqualTo(model(world, parts));
@@ -222,21 +212,15 @@ final class InventoryModelTest {
         parts.stream()
                 .filter(p -> !p.startsWith("&") && !p.startsWith("!"))
                 .forEach(p -> selected.addAll(meant(world, p)));
-        parts.stream()
-                .filter(p -> p.startsWith("&"))
-                .forEach(p -> selected.retainAll(meant(world, p.substring(1))));
-        parts.stream()
-                .filter(p -> p.startsWith("!"))
-                .forEach(p -> selected.removeAll(meant(world, p.substring(1))));
+        parts.stream().filter(p -> p.startsWith("&")).forEach(p -> selected.retainAll(meant(world, p.substring(1))));
+        parts.stream().filter(p -> p.startsWith("!")).forEach(p -> selected.removeAll(meant(world, p.substring(1))));
         return selected;
     }
 
     private static Set<String> meant(World world, String name) {
         java.util.regex.Pattern regex = java.util.regex.Pattern.compile(name.replace("*", ".*"));
         Set<String> found = new LinkedHashSet<>();
-        world.groups().stream()
-                .filter(g -> regex.matcher(g).matches())
-                .forEach(g -> found.addAll(world.within(g)));
+        world.groups().stream().filter(g -> regex.matcher(g).matches()).forEach(g -> found.addAll(world.within(g)));
         world.all().stream().filter(h -> regex.matcher(h).matches()).forEach(found::add);
         return found;
     }
@@ -265,13 +249,9 @@ final class InventoryModelTest {
                     priorities.put(group, random.nextInt(5) - 2);
                 }
                 int priority = priorities.getOrDefault(group, 1);
-                String lines =
-                        priorities.containsKey(group)
-                                ? "ansible_group_priority=" + priority + "\n"
-                                : "";
+                String lines = priorities.containsKey(group) ? "ansible_group_priority=" + priority + "\n" : "";
                 if (random.nextBoolean()) {
-                    settings.add(
-                            new Setting(all ? 0 : 1, depth, priority, group, "inline_" + group));
+                    settings.add(new Setting(all ? 0 : 1, depth, priority, group, "inline_" + group));
                     lines += "v=inline_" + group + "\n";
                 }
                 groupVars.put(group, lines);
@@ -301,25 +281,22 @@ final class InventoryModelTest {
             }
             Files.writeString(inv.resolve("hosts.ini"), world.ini(groupVars, hostVars));
             DiagnosticCollector problems = new DiagnosticCollector();
-            Inventory inventory =
-                    InventoryReader.read(List.of(inv.resolve("hosts.ini").toString()), problems)
-                            .besidePlaybook(play, problems);
+            Inventory inventory = InventoryReader.read(
+                            List.of(inv.resolve("hosts.ini").toString()), problems)
+                    .besidePlaybook(play, problems);
             for (String host : world.all()) {
-                String expected =
-                        settings.stream()
-                                .filter(s -> concerns(world, s, host))
-                                .max(
-                                        Comparator.comparingInt(Setting::level)
-                                                .thenComparingInt(Setting::depth)
-                                                .thenComparingInt(Setting::priority)
-                                                .thenComparing(Setting::name))
-                                .map(Setting::value)
-                                .orElse("nothing");
-                Value value =
-                        inventory
-                                .vars(inventory.host(host).orElseThrow())
-                                .value("v")
-                                .orElse(new Value.Text("nothing"));
+                String expected = settings.stream()
+                        .filter(s -> concerns(world, s, host))
+                        .max(Comparator.comparingInt(Setting::level)
+                                .thenComparingInt(Setting::depth)
+                                .thenComparingInt(Setting::priority)
+                                .thenComparing(Setting::name))
+                        .map(Setting::value)
+                        .orElse("nothing");
+                Value value = inventory
+                        .vars(inventory.host(host).orElseThrow())
+                        .value("v")
+                        .orElse(new Value.Text("nothing"));
                 assertThat(value)
                         .as("seed %d: v of %s, %s in %s", seed, host, settings, world)
                         .isEqualTo(new Value.Text(expected));
@@ -334,8 +311,7 @@ final class InventoryModelTest {
                         && world.within(setting.name()).contains(host));
     }
 
-    private static void file(Path folder, String kind, String name, String value)
-            throws IOException {
+    private static void file(Path folder, String kind, String name, String value) throws IOException {
         Path files = Files.createDirectories(folder.resolve(kind));
         Files.writeString(files.resolve(name + ".yml"), "v: " + value + "\n");
     }

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Common content of Ansible inventories besides hosts is accepted. */
 final class OrdinaryInventoryTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
     private Inventory yaml(String text) {
@@ -24,7 +26,8 @@ final class OrdinaryInventoryTest {
     }
 
     private Inventory files(String... names) {
-        List<String> sources = Arrays.stream(names).map(n -> folder.resolve(n).toString()).toList();
+        List<String> sources =
+                Arrays.stream(names).map(n -> folder.resolve(n).toString()).toList();
         return InventoryReader.read(sources, problems);
     }
 
@@ -42,17 +45,15 @@ final class OrdinaryInventoryTest {
 
     @Test
     void keys_with_x_hold_anchors_and_are_no_groups() {
-        Inventory inventory =
-                yaml(
-                        """
-                        x-ports: &ports {http: 80}
-                        x-list: &list [1, 2]
-                        x-members: &members {e1: , e2: {port: 3}}
-                        etcd:
-                          x-user: &user ops
-                          hosts: *members
-                          vars: {<<: *ports, some: *list, ansible_user: *user}
-                        """);
+        Inventory inventory = yaml("""
+            x-ports: &ports {http: 80}
+            x-list: &list [1, 2]
+            x-members: &members {e1: , e2: {port: 3}}
+            etcd:
+              x-user: &user ops
+              hosts: *members
+              vars: {<<: *ports, some: *list, ansible_user: *user}
+            """);
         assertThat(problems.sorted()).isEmpty();
         assertThat(inventory.groupNames()).containsExactlyInAnyOrder("all", "ungrouped", "etcd");
         assertThat(hosts(inventory, "all")).containsExactly("e1", "e2");
@@ -72,17 +73,14 @@ final class OrdinaryInventoryTest {
     void groups_of_groups_may_be_read_before_the_groups_and_have_no_hosts() throws IOException {
         write("etcd.ini", "[etcd:children]\nkv\n[kv:vars]\nport=2379\n");
         write("hosts.ini", "[kv]\nh1\nh2\n");
-        for (Inventory inventory :
-                List.of(files("etcd.ini", "hosts.ini"), files("hosts.ini", "etcd.ini"))) {
+        for (Inventory inventory : List.of(files("etcd.ini", "hosts.ini"), files("hosts.ini", "etcd.ini"))) {
             assertThat(hosts(inventory, "etcd")).containsExactly("h1", "h2");
             assertThat(inventory.vars(inventory.host("h1").orElseThrow()).value("port"))
                     .isPresent();
         }
         assertThat(problems.sorted()).isEmpty();
         files("etcd.ini");
-        assertThat(problems.sorted())
-                .extracting(Diagnostic::code)
-                .containsOnly(InventoryErrorCode.UNDEFINED_GROUP);
+        assertThat(problems.sorted()).extracting(Diagnostic::code).containsOnly(InventoryErrorCode.UNDEFINED_GROUP);
     }
 
     /** As kubespray leaves it, whose manual names the folder. */
@@ -111,16 +109,13 @@ final class OrdinaryInventoryTest {
     void a_binary_is_reported_as_an_executable() throws IOException {
         Files.write(folder.resolve("terraform-inventory"), new byte[] {0x7f, 'E', 'L', 'F', 2, 0});
         files("terraform-inventory");
-        assertThat(problems.sorted())
-                .extracting(Diagnostic::code)
-                .containsExactly(InventoryErrorCode.KIND_REFUSED);
+        assertThat(problems.sorted()).extracting(Diagnostic::code).containsExactly(InventoryErrorCode.KIND_REFUSED);
     }
 
     @Test
     void an_ipv6_address_may_be_bracketed() {
         Inventory inventory =
-                InventoryReader.read(
-                        new SourceText("hosts", "e1 ansible_host=[2001:db8::1]\n"), problems);
+                InventoryReader.read(new SourceText("hosts", "e1 ansible_host=[2001:db8::1]\n"), problems);
         Host host = inventory.host("e1").orElseThrow();
         assertThat(ConnectionSettings.of(host, inventory.vars(host), problems).address())
                 .isEqualTo("2001:db8::1");
@@ -129,8 +124,7 @@ final class OrdinaryInventoryTest {
 
     @Test
     void numbered_hosts_are_not_suggested_for_their_prefix() {
-        Inventory inventory =
-                InventoryReader.read(new SourceText("hosts", "[kv]\netcd1\netcd2\n"), problems);
+        Inventory inventory = InventoryReader.read(new SourceText("hosts", "[kv]\netcd1\netcd2\n"), problems);
         assertThat(hosts(inventory, "etcd")).isEmpty();
         assertThat(problems.sorted().getFirst().helps())
                 .singleElement()
@@ -143,9 +137,7 @@ final class OrdinaryInventoryTest {
         write("placeholder", "# nothing yet\n");
         write("hosts.ini", "h1\n");
         files("hosts.ini", "placeholder");
-        assertThat(problems.sorted())
-                .extracting(Diagnostic::code)
-                .containsExactly(InventoryErrorCode.NO_HOSTS);
+        assertThat(problems.sorted()).extracting(Diagnostic::code).containsExactly(InventoryErrorCode.NO_HOSTS);
         assertThat(problems.hasErrors()).isFalse();
         files("placeholder");
         assertThat(problems.hasErrors()).isTrue();
@@ -156,10 +148,7 @@ final class OrdinaryInventoryTest {
         String vault = "!vault |\n      $ANSIBLE_VAULT;1.1;AES256\n      6231\n";
         write(
                 "hosts.yml",
-                "all:\n  hosts: {h1: , h2: }\n  vars:\n    token: "
-                        + vault
-                        + "    ansible_become_password: "
-                        + vault);
+                "all:\n  hosts: {h1: , h2: }\n  vars:\n    token: " + vault + "    ansible_become_password: " + vault);
         write("group_vars/all/vault.yml", "$ANSIBLE_VAULT;1.1;AES256\n6231\n");
         write("host_vars/h2.yml", "ansible_host: " + vault);
         Inventory inventory = files("hosts.yml");
@@ -193,11 +182,8 @@ final class OrdinaryInventoryTest {
 
     @Test
     void json_may_have_a_backslash_before_a_slash() {
-        Inventory inventory =
-                InventoryReader.read(
-                        new SourceText(
-                                "hosts.json", "{\"a\": {\"hosts\": {\"h1\": {\"p\": \"x\\/y\"}}}}"),
-                        problems);
+        Inventory inventory = InventoryReader.read(
+                new SourceText("hosts.json", "{\"a\": {\"hosts\": {\"h1\": {\"p\": \"x\\/y\"}}}}"), problems);
         assertThat(inventory.vars(inventory.host("h1").orElseThrow()).value("p"))
                 .contains(new Value.Text("x/y"));
         assertThat(problems.sorted()).isEmpty();
@@ -216,15 +202,13 @@ final class OrdinaryInventoryTest {
 
     @Test
     void ansible_tag_wrappers_are_unwrapped() {
-        Inventory inventory =
-                yaml(
-                        """
-                        {"_meta": {"hostvars": {"h1": {
-                            "ansible_host": {"__ansible_unsafe": "10.0.0.1"},
-                            "token": {"__ansible_vault": "$ANSIBLE_VAULT;1.1;AES256\\n6231\\n"},
-                            "ports": [{"__ansible_unsafe": "{1}"}]}}},
-                         "etcd": {"hosts": ["h1"]}}
-                        """);
+        Inventory inventory = yaml("""
+            {"_meta": {"hostvars": {"h1": {
+                "ansible_host": {"__ansible_unsafe": "10.0.0.1"},
+                "token": {"__ansible_vault": "$ANSIBLE_VAULT;1.1;AES256\\n6231\\n"},
+                "ports": [{"__ansible_unsafe": "{1}"}]}}},
+             "etcd": {"hosts": ["h1"]}}
+            """);
         Host host = inventory.host("h1").orElseThrow();
         VariableLayers vars = inventory.vars(host);
         assertThat(ConnectionSettings.of(host, vars, problems).address()).isEqualTo("10.0.0.1");
@@ -253,8 +237,7 @@ final class OrdinaryInventoryTest {
         assertThat(problems.hasErrors()).isFalse();
         assertThat(problems.sorted()).hasSize(4);
 
-        for (String broken :
-                List.of("[web]\ne4 ansible_host 10.0.0.4\n", "web: {hosts: {e4: }\n")) {
+        for (String broken : List.of("[web]\ne4 ansible_host 10.0.0.4\n", "web: {hosts: {e4: }\n")) {
             write("inv/more", broken);
             files("inv");
             assertThat(problems.hasErrors()).as("a host would be lost").isTrue();

@@ -68,15 +68,9 @@ final class ConnectionCacheTest {
 
     @Test
     void a_failed_creation_is_retried() throws Exception {
-        assertThatThrownBy(() ->
-                        kept.get(
-                                "line",
-                                "pid 1",
-                                Line.class,
-                                l -> true,
-                                () -> {
-                                    throw Failure.of(Failure.Kind.FAILED, "refused");
-                                }))
+        assertThatThrownBy(() -> kept.get("line", "pid 1", Line.class, l -> true, () -> {
+                    throw Failure.of(Failure.Kind.FAILED, "refused");
+                }))
                 .isInstanceOf(Failure.class);
         assertThat(line("pid 1").name).isEqualTo("pid 1");
     }
@@ -95,25 +89,17 @@ final class ConnectionCacheTest {
         CountDownLatch making = new CountDownLatch(1);
         CountDownLatch connected = new CountDownLatch(1);
         AtomicReference<Line> fresh = new AtomicReference<>();
-        Thread maker =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            try {
-                                fresh.set(
-                                        kept.get(
-                                                "other",
-                                                "pid 1",
-                                                Line.class,
-                                                l -> l.works,
-                                                () -> {
-                                                    making.countDown();
-                                                    connected.await();
-                                                    return new Line("other");
-                                                }));
-                            } catch (Failure | InterruptedException e) {
-                                throw new IllegalStateException(e);
-                            }
-                        });
+        Thread maker = Thread.ofVirtual().start(() -> {
+            try {
+                fresh.set(kept.get("other", "pid 1", Line.class, l -> l.works, () -> {
+                    making.countDown();
+                    connected.await();
+                    return new Line("other");
+                }));
+            } catch (Failure | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        });
         making.await();
         Thread breaking = Thread.ofVirtual().start(kept::close);
         assertThat(breaking.join(Duration.ofSeconds(10))).isTrue();

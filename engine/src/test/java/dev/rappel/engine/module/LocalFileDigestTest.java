@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class LocalFileDigestTest {
     private static final String NOTED = "0".repeat(64);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private Path notes;
     private Path file;

@@ -23,21 +23,20 @@ import org.junit.jupiter.api.Test;
 final class ModuleContractTest {
     /** Arguments of {@code word}. */
     record WordArguments(
-            @Doc("Where it stands.") @ExampleValue("/etc/word") String path,
-            @Doc("What must stand there.") @ExampleValue("hello") String word) {}
+            @Doc("Where it stands.") @ExampleValue("/etc/word")
+            String path,
+
+            @Doc("What must stand there.") @ExampleValue("hello")
+            String word) {}
 
     /** The word in the file; empty when there is no such file. */
     record Standing(Optional<String> word) {}
 
     static final class WordModule implements Module<WordArguments, Standing> {
-        static final ModuleSpec<WordArguments> SPEC =
-                ModuleSpec.of("word", WordArguments.class, "A word in a file.", "- word: {}")
-                        .results(
-                                new DeclaredOutput(
-                                        "word", ValueType.Simple.TEXT, "What stands there."))
-                        .publishes(
-                                new DeclaredOutput(
-                                        "word.length", ValueType.Simple.INT, "In characters."));
+        static final ModuleSpec<WordArguments> SPEC = ModuleSpec.of(
+                        "word", WordArguments.class, "A word in a file.", "- word: {}")
+                .results(new DeclaredOutput("word", ValueType.Simple.TEXT, "What stands there."))
+                .publishes(new DeclaredOutput("word.length", ValueType.Simple.INT, "In characters."));
 
         @Override
         public ModuleSpec<WordArguments> spec() {
@@ -46,11 +45,10 @@ final class ModuleContractTest {
 
         @Override
         public ObservationMethod<Standing> observe(ModuleCall<WordArguments> call) {
-            Script look = Script.of("cat \"$1\"", Duration.ofSeconds(5), text(call.args().path()));
+            Script look = Script.of(
+                    "cat \"$1\"", Duration.ofSeconds(5), text(call.args().path()));
             return new ObservationMethod.Scripted<>(
-                    look,
-                    reply ->
-                            new Standing(reply.ok() ? Optional.of(reply.out()) : Optional.empty()));
+                    look, reply -> new Standing(reply.ok() ? Optional.of(reply.out()) : Optional.empty()));
         }
 
         @Override
@@ -64,19 +62,14 @@ final class ModuleContractTest {
             }
             Act.Kind kind = state.word().isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE;
             return new Change.Some<>(
-                    List.of(
-                            Act.quiet(
-                                    kind,
-                                    call.args().path(),
-                                    wanted,
-                                    write(call.args().path(), wanted))),
+                    List.of(Act.quiet(
+                            kind, call.args().path(), wanted, write(call.args().path(), wanted))),
                     new Standing(Optional.of(wanted)),
                     Set.of());
         }
 
         private static Step write(String path, String word) {
-            return new Step.Run(
-                    Script.of("put \"$1\" \"$2\"", Duration.ofSeconds(5), text(path), text(word)));
+            return new Step.Run(Script.of("put \"$1\" \"$2\"", Duration.ofSeconds(5), text(path), text(word)));
         }
 
         @Override
@@ -91,19 +84,11 @@ final class ModuleContractTest {
         }
 
         @Override
-        public Undo undo(
-                Standing before, ModuleCall<WordArguments> call, Change.Some<Standing> change) {
+        public Undo undo(Standing before, ModuleCall<WordArguments> call, Change.Some<Standing> change) {
             String path = call.args().path();
-            return new Undo.Steps(
-                    List.of(
-                            before.word()
-                                    .map(word -> write(path, word))
-                                    .orElse(
-                                            new Step.Run(
-                                                    Script.of(
-                                                            "rm \"$1\"",
-                                                            Duration.ofSeconds(5),
-                                                            text(path))))));
+            return new Undo.Steps(List.of(before.word()
+                    .map(word -> write(path, word))
+                    .orElse(new Step.Run(Script.of("rm \"$1\"", Duration.ofSeconds(5), text(path))))));
         }
 
         @Override
@@ -113,11 +98,8 @@ final class ModuleContractTest {
 
         @Override
         public Value.MapValue facts(Standing state) {
-            return new Value.MapValue(
-                    new LinkedHashMap<>(
-                            Map.of(
-                                    "word.length",
-                                    new Value.Int(state.word().orElse("").length()))));
+            return new Value.MapValue(new LinkedHashMap<>(
+                    Map.of("word.length", new Value.Int(state.word().orElse("").length()))));
         }
 
         private static Value.MapValue fields(String name, String text) {
@@ -140,14 +122,15 @@ final class ModuleContractTest {
 
         @Override
         public ScriptResult run(Script script) {
-            List<String> given =
-                    script.parameters().stream().map(p -> ((Value.Text) p).text()).toList();
+            List<String> given = script.parameters().stream()
+                    .map(p -> ((Value.Text) p).text())
+                    .toList();
             String path = given.getFirst();
             return switch (script.text().substring(0, 3)) {
                 case "cat" ->
-                        files.containsKey(path)
-                                ? new ScriptResult(0, files.get(path), "")
-                                : new ScriptResult(1, "", "no such file");
+                    files.containsKey(path)
+                            ? new ScriptResult(0, files.get(path), "")
+                            : new ScriptResult(1, "", "no such file");
                 case "put" -> {
                     files.put(path, given.get(1));
                     yield new ScriptResult(0, "", "");
@@ -185,8 +168,7 @@ final class ModuleContractTest {
 
     private Standing look(ModuleCall<WordArguments> call) throws Failure, InterruptedException {
         return switch (module.observe(call)) {
-            case ObservationMethod.Scripted<Standing>(Script script, var reader) ->
-                    reader.read(host.run(script));
+            case ObservationMethod.Scripted<Standing>(Script script, var reader) -> reader.read(host.run(script));
             case ObservationMethod.Direct<Standing>(var look) -> look.at(host);
             case ObservationMethod.Known<Standing>(Standing state) -> state;
         };
@@ -230,15 +212,13 @@ final class ModuleContractTest {
     @Test
     void a_forbidden_change_is_blocked() {
         ModuleCall<WordArguments> call = ModuleCall.of(new WordArguments("/w", ""));
-        assertThat(module.diff(new Standing(Optional.empty()), call))
-                .isInstanceOf(Change.Blocked.class);
+        assertThat(module.diff(new Standing(Optional.empty()), call)).isInstanceOf(Change.Blocked.class);
     }
 
     @Test
     void a_module_without_a_guard_disrupts_nothing() {
         ModuleCall<WordArguments> call = ModuleCall.of(new WordArguments("/w", "new"));
-        Act restart =
-                new Act(Act.Kind.INTERRUPT, "/w", "restart", Optional.empty(), true, List.of());
+        Act restart = new Act(Act.Kind.INTERRUPT, "/w", "restart", Optional.empty(), true, List.of());
         assertThatThrownBy(() -> module.guard(host, call, restart))
                 .hasMessage("word has no guard and declares no disruption for: /w  restart");
     }
@@ -246,9 +226,7 @@ final class ModuleContractTest {
     @Test
     void a_spec_lists_its_arguments_results_and_facts() {
         ModuleSpec<?> spec = module.spec();
-        assertThat(spec.arguments())
-                .extracting(DeclaredArgument::name)
-                .containsExactly("path", "word");
+        assertThat(spec.arguments()).extracting(DeclaredArgument::name).containsExactly("path", "word");
         assertThat(spec.argument("path").orElseThrow().required()).isTrue();
         assertThat(spec.resultType().fields()).containsKeys("changed", "skipped", "word");
     }
@@ -281,11 +259,8 @@ final class ModuleContractTest {
 
     @Test
     void two_modules_of_one_name_are_refused() {
-        assertThatThrownBy(() ->
-                        Modules.from(
-                                List.of(
-                                        source("one", WordModule.SPEC),
-                                        source("other", WordModule.SPEC))))
+        assertThatThrownBy(
+                        () -> Modules.from(List.of(source("one", WordModule.SPEC), source("other", WordModule.SPEC))))
                 .hasMessage("module \"word\" is provided by both one and other");
     }
 }

@@ -28,21 +28,19 @@ final class ParallelTest {
     void the_first_failure_interrupts_the_rest_and_waits_for_its_cleaning_up() {
         CountDownLatch sleeping = new CountDownLatch(1);
         AtomicBoolean cleanedUp = new AtomicBoolean();
-        Parallel.Piece<String> sleeper =
-                () -> {
-                    try {
-                        sleeping.countDown();
-                        TimeUnit.MINUTES.sleep(10);
-                        return "slept";
-                    } finally {
-                        cleanedUp.set(true);
-                    }
-                };
-        Parallel.Piece<String> failing =
-                () -> {
-                    sleeping.await();
-                    throw Failure.of(Failure.Kind.FAILED, "no luck");
-                };
+        Parallel.Piece<String> sleeper = () -> {
+            try {
+                sleeping.countDown();
+                TimeUnit.MINUTES.sleep(10);
+                return "slept";
+            } finally {
+                cleanedUp.set(true);
+            }
+        };
+        Parallel.Piece<String> failing = () -> {
+            sleeping.await();
+            throw Failure.of(Failure.Kind.FAILED, "no luck");
+        };
 
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> Parallel.untilFailure(List.of(sleeper, failing)))

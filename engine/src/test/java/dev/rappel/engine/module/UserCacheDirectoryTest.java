@@ -11,8 +11,7 @@ final class UserCacheDirectoryTest {
 
     @Test
     void is_below_the_users_caches() {
-        assertThat(UserCacheDirectory.of(Map.of(), HOME))
-                .isEqualTo(Path.of("/home/ann/.cache/rappel"));
+        assertThat(UserCacheDirectory.of(Map.of(), HOME)).isEqualTo(Path.of("/home/ann/.cache/rappel"));
     }
 
     @Test
@@ -25,10 +24,7 @@ final class UserCacheDirectoryTest {
 
     @Test
     void can_be_named_by_a_variable_of_its_own() {
-        assertThat(
-                        UserCacheDirectory.of(
-                                Map.of("RAPPEL_CACHE", "/data/rappel", "XDG_CACHE_HOME", "/c"),
-                                HOME))
+        assertThat(UserCacheDirectory.of(Map.of("RAPPEL_CACHE", "/data/rappel", "XDG_CACHE_HOME", "/c"), HOME))
                 .isEqualTo(Path.of("/data/rappel"));
     }
 }

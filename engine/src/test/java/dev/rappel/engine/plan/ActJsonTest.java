@@ -57,7 +57,8 @@ final class ActJsonTest {
     @Test
     void every_kind_of_value_is_the_same_after_it_was_written_and_read() throws Exception {
         for (Value value : everyKindOfValue()) {
-            assertThat(ValueJson.read(again(new ValueJson(secrets).write(value)))).isEqualTo(value);
+            assertThat(ValueJson.read(again(new ValueJson(secrets).write(value))))
+                    .isEqualTo(value);
         }
     }
 
@@ -65,45 +66,34 @@ final class ActJsonTest {
     void acts_and_rollbacks_survive_a_round_trip() throws Exception {
         SequencedMap<String, Value> environment = new LinkedHashMap<>();
         environment.put("A", new Value.Text("b"));
-        List<Step> steps =
-                List.of(
-                        new Step.Run(
-                                new Script(
-                                        "echo \"$1\"",
-                                        everyKindOfValue(),
-                                        environment,
-                                        Duration.ofMillis(1500))),
-                        new Step.Put(
-                                new Upload(
-                                        new FileContent.Local(Path.of("/x/y"), "ab".repeat(32), 12),
-                                        "/etc/y",
-                                        "644",
-                                        Optional.of("root:root"))),
-                        new Step.Put(
-                                new Upload(
-                                        new FileContent.Inline(
-                                                new Value.Text("text"), "cd".repeat(32), 4),
-                                        "/etc/z",
-                                        "600",
-                                        Optional.empty())));
-        Act act =
-                new Act(
-                        Act.Kind.INTERRUPT,
-                        "app.service",
-                        "restart",
-                        Optional.of(new Act.Difference(new Value.Text("a"), new Value.Text("b"))),
-                        true,
-                        steps);
+        List<Step> steps = List.of(
+                new Step.Run(new Script("echo \"$1\"", everyKindOfValue(), environment, Duration.ofMillis(1500))),
+                new Step.Put(new Upload(
+                        new FileContent.Local(Path.of("/x/y"), "ab".repeat(32), 12),
+                        "/etc/y",
+                        "644",
+                        Optional.of("root:root"))),
+                new Step.Put(new Upload(
+                        new FileContent.Inline(new Value.Text("text"), "cd".repeat(32), 4),
+                        "/etc/z",
+                        "600",
+                        Optional.empty())));
+        Act act = new Act(
+                Act.Kind.INTERRUPT,
+                "app.service",
+                "restart",
+                Optional.of(new Act.Difference(new Value.Text("a"), new Value.Text("b"))),
+                true,
+                steps);
         ActJson json = new ActJson(secrets);
         assertThat(ActJson.act(again(json.write(act)))).isEqualTo(act);
         Act elsewhere = act.at("/opt/app");
         assertThat(ActJson.act(again(json.write(elsewhere)))).isEqualTo(elsewhere);
-        for (Undo undo :
-                List.of(
-                        new Undo.Steps(steps, steps.subList(0, 1)),
-                        new Undo.Steps(steps, List.of(), steps.subList(1, 2)),
-                        new Undo.Nothing(),
-                        new Undo.Impossible("gone is gone"))) {
+        for (Undo undo : List.of(
+                new Undo.Steps(steps, steps.subList(0, 1)),
+                new Undo.Steps(steps, List.of(), steps.subList(1, 2)),
+                new Undo.Nothing(),
+                new Undo.Impossible("gone is gone"))) {
             assertThat(ActJson.undo(again(json.write(undo)))).isEqualTo(undo);
         }
     }
@@ -111,22 +101,15 @@ final class ActJsonTest {
     @Test
     void secrets_are_masked_by_type_and_by_content() throws Exception {
         secrets.add("s3cr3t-word");
-        Act act =
-                new Act(
-                        Act.Kind.CHANGE,
-                        "/etc/x",
-                        "content s3cr3t-word",
-                        Optional.of(
-                                new Act.Difference(
-                                        new Value.Secret(new Value.Text("old-one")),
-                                        new Value.Text("key=s3cr3t-word"))),
-                        false,
-                        List.of(
-                                new Step.Run(
-                                        Script.of(
-                                                "cat",
-                                                Duration.ofSeconds(1),
-                                                new Value.Secret(new Value.Text("another"))))));
+        Act act = new Act(
+                Act.Kind.CHANGE,
+                "/etc/x",
+                "content s3cr3t-word",
+                Optional.of(new Act.Difference(
+                        new Value.Secret(new Value.Text("old-one")), new Value.Text("key=s3cr3t-word"))),
+                false,
+                List.of(new Step.Run(
+                        Script.of("cat", Duration.ofSeconds(1), new Value.Secret(new Value.Text("another"))))));
         String written = JSON.writeValueAsString(new ActJson(secrets).write(act));
         assertThat(written).doesNotContain("s3cr3t-word", "old-one", "another");
     }

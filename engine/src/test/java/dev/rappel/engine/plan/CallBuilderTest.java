@@ -23,12 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class CallBuilderTest {
-    private static final ModuleSpec<Arguments> SPEC =
-            ModuleSpec.of("wait", Arguments.class, "Waits.", "");
+    private static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("wait", Arguments.class, "Waits.", "");
 
     private static final SourceText SOURCE = new SourceText("hosts.ini", "3");
 
-    record Arguments(@DefaultFromVariable("wait_seconds") @DefaultValue("7") int seconds) {}
+    record Arguments(
+            @DefaultFromVariable("wait_seconds") @DefaultValue("7")
+            int seconds) {}
 
     record Said(String text) {}
 
@@ -38,18 +39,10 @@ final class CallBuilderTest {
 
     private Arguments arguments(Map<String, Value> variables, long written) {
         SourceSpan place = SOURCE.span(0, 1);
-        CallBuilder<Arguments> builder =
-                new CallBuilder<>(
-                        SPEC,
-                        NameBindings.of(variables),
-                        new LocalFileDigestCache(),
-                        new KnownSecrets(),
-                        last);
+        CallBuilder<Arguments> builder = new CallBuilder<>(
+                SPEC, NameBindings.of(variables), new LocalFileDigestCache(), new KnownSecrets(), last);
         TemplatedValue given = new TemplatedValue.Known(new Value.Int(written), place);
-        builder.add(
-                "seconds",
-                SPEC.argument("seconds"),
-                new TemplatedValue.Fallback("wait_seconds", given));
+        builder.add("seconds", SPEC.argument("seconds"), new TemplatedValue.Fallback("wait_seconds", given));
         return builder.arguments(place).orElseThrow();
     }
 
@@ -77,13 +70,8 @@ final class CallBuilderTest {
     void an_encrypted_file_is_not_sent(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");
         ModuleSpec<Sent> spec = ModuleSpec.of("send", Sent.class, "Sends.", "");
-        CallBuilder<Sent> builder =
-                new CallBuilder<>(
-                        spec,
-                        NameBindings.of(Map.of()),
-                        new LocalFileDigestCache(),
-                        new KnownSecrets(),
-                        last);
+        CallBuilder<Sent> builder = new CallBuilder<>(
+                spec, NameBindings.of(Map.of()), new LocalFileDigestCache(), new KnownSecrets(), last);
         Value path = new Value.Text(key.toString());
         builder.add("src", spec.argument("src"), new TemplatedValue.Known(path, SOURCE.span(0, 1)));
         assertThat(builder.error().orElseThrow().title()).contains("encrypted");
@@ -98,13 +86,8 @@ final class CallBuilderTest {
     private String said(String version) {
         ModuleSpec<Said> spec = ModuleSpec.of("say", Said.class, "Says.", "");
         SourceSpan place = SOURCE.span(0, 1);
-        CallBuilder<Said> builder =
-                new CallBuilder<>(
-                        spec,
-                        NameBindings.of(Map.of()),
-                        new LocalFileDigestCache(),
-                        new KnownSecrets(),
-                        last);
+        CallBuilder<Said> builder = new CallBuilder<>(
+                spec, NameBindings.of(Map.of()), new LocalFileDigestCache(), new KnownSecrets(), last);
         Value value = VersionNumber.parse(version).orElseThrow();
         builder.add("text", spec.argument("text"), new TemplatedValue.Known(value, place));
         return builder.arguments(place).orElseThrow().text();

@@ -27,12 +27,9 @@ final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State>
 
     record State(Optional<String> text, boolean needed) {}
 
-    static final ModuleSpec<Arguments> SPEC =
-            ModuleSpec.of("note", Arguments.class, "A note is there.", "")
-                    .results(new DeclaredOutput("text", ValueType.Simple.TEXT, "What it says."))
-                    .publishes(
-                            new DeclaredOutput(
-                                    "note.text", ValueType.Simple.TEXT, "What it says."));
+    static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("note", Arguments.class, "A note is there.", "")
+            .results(new DeclaredOutput("text", ValueType.Simple.TEXT, "What it says."))
+            .publishes(new DeclaredOutput("note.text", ValueType.Simple.TEXT, "What it says."));
 
     static final Modules ALL = OnlyModule.of(new NoteModule());
 
@@ -57,8 +54,7 @@ final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State>
         });
     }
 
-    private static Optional<String> text(HostAccess host, String path)
-            throws Failure, InterruptedException {
+    private static Optional<String> text(HostAccess host, String path) throws Failure, InterruptedException {
         return host.read(path, 1000).map(b -> new String(b, StandardCharsets.UTF_8));
     }
 
@@ -68,8 +64,8 @@ final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State>
                 observed.text(),
                 observed.needed()
                         || earlier.stream()
-                                .anyMatch(
-                                        a -> Optional.of(a.subject()).equals(call.args().needs())));
+                                .anyMatch(a -> Optional.of(a.subject())
+                                        .equals(call.args().needs())));
     }
 
     @Override
@@ -95,8 +91,7 @@ final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State>
             return new Change.None<>();
         }
         Act act = Act.quiet(Act.Kind.CREATE, call.args().path(), "note");
-        return new Change.Some<>(
-                List.of(act), new State(Optional.of(call.args().text()), true), Set.of());
+        return new Change.Some<>(List.of(act), new State(Optional.of(call.args().text()), true), Set.of());
     }
 
     @Override

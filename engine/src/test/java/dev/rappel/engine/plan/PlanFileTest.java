@@ -15,21 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Paths to which a plan cannot be written. */
 final class PlanFileTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static Failure written(Path file) {
-        PlanRequest asked =
-                new PlanRequest(
-                        List.of("p.yml"),
-                        List.of("hosts.ini"),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false);
+        PlanRequest asked = new PlanRequest(
+                List.of("p.yml"), List.of("hosts.ini"), Optional.empty(), List.of(), List.of(), List.of(), false);
         Plan plan = new Plan("7K3", Instant.EPOCH, asked, List.of(), List.of());
-        return catchThrowableOfType(
-                Failure.class, () -> PlanFile.write(plan, file, new KnownSecrets()));
+        return catchThrowableOfType(Failure.class, () -> PlanFile.write(plan, file, new KnownSecrets()));
     }
 
     @Test
@@ -45,8 +38,6 @@ final class PlanFileTest {
         Failure failure = written(full);
         assertThat(failure.why()).isEqualTo("it is a directory");
         assertThat(failure.help()).isEqualTo("specify a file: --out " + full + "/plan.json");
-        assertThat(folder)
-                .isDirectoryContaining(full::equals)
-                .isDirectoryNotContaining("glob:**.part");
+        assertThat(folder).isDirectoryContaining(full::equals).isDirectoryNotContaining("glob:**.part");
     }
 }

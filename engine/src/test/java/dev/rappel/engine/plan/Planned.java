@@ -30,20 +30,11 @@ final class Planned {
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(List.of("h1,h2,h3"), problems);
         PlaybookContext request = PlaybookContext.of(modules).with(inventory);
-        Playbook read =
-                new PlaybookReader(request, problems)
-                        .read(new SourceText("p.yml", playbook), Path.of("p.yml"));
+        Playbook read = new PlaybookReader(request, problems).read(new SourceText("p.yml", playbook), Path.of("p.yml"));
         assertThat(problems.sorted()).isEmpty();
-        Map<String, ConnectionSettings> connections =
-                inventory.hosts().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        Host::name,
-                                        h ->
-                                                ConnectionSettings.of(
-                                                        h, inventory.vars(h), problems)));
-        return new Session(
-                        inventory, new CallResolver(modules, connections, false, secrets), hosts, 4)
+        Map<String, ConnectionSettings> connections = inventory.hosts().stream()
+                .collect(Collectors.toMap(Host::name, h -> ConnectionSettings.of(h, inventory.vars(h), problems)));
+        return new Session(inventory, new CallResolver(modules, connections, false, secrets), hosts, 4)
                 .plan(List.of(read), HostSorter.AS_WRITTEN)
                 .plays();
     }

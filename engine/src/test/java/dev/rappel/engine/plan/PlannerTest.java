@@ -72,8 +72,7 @@ final class PlannerTest {
 
         @Override
         public Optional<byte[]> read(String path, long limit) {
-            return Optional.ofNullable(notes.get(path))
-                    .map(t -> t.getBytes(StandardCharsets.UTF_8));
+            return Optional.ofNullable(notes.get(path)).map(t -> t.getBytes(StandardCharsets.UTF_8));
         }
 
         @Override
@@ -93,13 +92,12 @@ final class PlannerTest {
                 .toList();
     }
 
-    private static final String ONE =
-            """
-            - hosts: all
-              tasks:
-                - name: Note for {{inventory_hostname}}
-                  note: {path: /a, text: one}
-            """;
+    private static final String ONE = """
+        - hosts: all
+          tasks:
+            - name: Note for {{inventory_hostname}}
+              note: {path: /a, text: one}
+        """;
 
     @Test
     void each_host_is_planned_from_its_own_state() throws Exception {
@@ -113,15 +111,13 @@ final class PlannerTest {
 
     @Test
     void run_once_is_planned_per_partition() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: all
-                          strategy: {partition: inventory_hostname, parallel: 3}
-                          tasks:
-                            - note: {path: /a, text: one}
-                              run_once: true
-                        """);
+        Plan plan = plan("""
+            - hosts: all
+              strategy: {partition: inventory_hostname, parallel: 3}
+              tasks:
+                - note: {path: /a, text: one}
+                  run_once: true
+            """);
         assertThat(plan.plays().getFirst().tasks().getFirst().outlooks())
                 .extracting(TaskPlan.HostOutlook::host)
                 .containsExactly("h1", "h2", "h3");
@@ -135,44 +131,39 @@ final class PlannerTest {
 
     @Test
     void a_task_sees_what_an_earlier_one_will_have_made() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /a, text: one}
-                            - note: {path: /b, text: two, needs: /a}
-                            - note: {path: /c, text: two, needs: /elsewhere}
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /a, text: one}
+                - note: {path: /b, text: two, needs: /a}
+                - note: {path: /c, text: two, needs: /elsewhere}
+            """);
         assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Acts.class);
         assertThat(outlooks(plan, 2).getFirst())
                 .isInstanceOfSatisfying(
-                        PlannedOutcome.Blocked.class,
-                        b -> assertThat(b.why()).isEqualTo("it needs another note"));
+                        PlannedOutcome.Blocked.class, b -> assertThat(b.why()).isEqualTo("it needs another note"));
         assertThat(plan.blocked()).isTrue();
     }
 
     @Test
     void a_plan_records_which_tasks_depend_on_which_changes() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /a, text: one}
-                              register: a
-                            - note: {path: /b, text: one}
-                              register: a
-                        - hosts: h1
-                          tasks:
-                            - note: {path: "/{{item}}", text: one}
-                              loop: [c, d]
-                              register: list
-                            - note: {path: /e, text: one}
-                              when: a.changed || list.results.exists(r, r.changed)
-                            - note: {path: /f, text: one}
-                              when: a.skipped && list.changed
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /a, text: one}
+                  register: a
+                - note: {path: /b, text: one}
+                  register: a
+            - hosts: h1
+              tasks:
+                - note: {path: "/{{item}}", text: one}
+                  loop: [c, d]
+                  register: list
+                - note: {path: /e, text: one}
+                  when: a.changed || list.results.exists(r, r.changed)
+                - note: {path: /f, text: one}
+                  when: a.skipped && list.changed
+            """);
         assertThat(plan.plays().getLast().tasks())
                 .extracting(TaskPlan::follows)
                 .containsExactly(
@@ -183,15 +174,13 @@ final class PlannerTest {
 
     @Test
     void a_blocker_that_an_earlier_change_may_lift_is_deferred() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /a, text: one}
-                            - note: {path: /b, text: impossible}
-                            - note: {path: /forbidden, text: one}
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /a, text: one}
+                - note: {path: /b, text: impossible}
+                - note: {path: /forbidden, text: one}
+            """);
         assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
         assertThat(outlooks(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
         assertThat(plan.blocked()).isFalse();
@@ -199,96 +188,83 @@ final class PlannerTest {
 
     @Test
     void a_blocker_lifted_by_commands_blocks_unless_one_precedes_it() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /a, text: one}
-                            - note: {path: /b, text: out of reach}
-                            - note: {path: /c, text: a program}
-                            - note: {path: /b, text: out of reach}
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /a, text: one}
+                - note: {path: /b, text: out of reach}
+                - note: {path: /c, text: a program}
+                - note: {path: /b, text: out of reach}
+            """);
         assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
         assertThat(outlooks(plan, 3).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
     }
 
     @Test
     void a_blocker_lifted_by_results_blocks_unless_the_task_uses_any() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          vars: {sort: wrong}
-                          tasks:
-                            - note: {path: /a, text: one}
-                              register: first
-                            - note: {path: /b, text: unwanted}
-                              when: sort == 'wrong'
-                            - note: {path: /c, text: unwanted}
-                              when: first.text == 'one'
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              vars: {sort: wrong}
+              tasks:
+                - note: {path: /a, text: one}
+                  register: first
+                - note: {path: /b, text: unwanted}
+                  when: sort == 'wrong'
+                - note: {path: /c, text: unwanted}
+                  when: first.text == 'one'
+            """);
         assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
         assertThat(outlooks(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
     }
 
     @Test
     void a_permanent_blocker_always_blocks() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /a, text: one}
-                              register: first
-                            - note: {path: /b, text: one}
-                              when: size(groups['nope']) > 1
-                            - note: {path: /b, text: one}
-                              when: first.text == 'one' && size(groups['nope']) > 1
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /a, text: one}
+                  register: first
+                - note: {path: /b, text: one}
+                  when: size(groups['nope']) > 1
+                - note: {path: /b, text: one}
+                  when: first.text == 'one' && size(groups['nope']) > 1
+            """);
         assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
         assertThat(outlooks(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
     }
 
     @Test
     void a_loop_need_not_be_known_where_a_condition_keeps_the_host_out() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: "{{item}}", text: one}
-                              loop: "{{groups.nope}}"
-                              when: [item != '/a', inventory_hostname == 'h2']
-                        """);
-        assertThat(outlooks(plan, 0))
-                .containsExactly(new PlannedOutcome.Skipped("inventory_hostname == 'h2'"));
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: "{{item}}", text: one}
+                  loop: "{{groups.nope}}"
+                  when: [item != '/a', inventory_hostname == 'h2']
+            """);
+        assertThat(outlooks(plan, 0)).containsExactly(new PlannedOutcome.Skipped("inventory_hostname == 'h2'"));
     }
 
     @Test
     void a_failed_observation_blocks_unless_a_change_precedes_it() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /forbidden, text: one}
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /forbidden, text: one}
+            """);
         assertThat(outlooks(plan, 0).getFirst())
                 .isEqualTo(new PlannedOutcome.Blocked("cannot look", "permission denied", ""));
     }
 
     @Test
     void the_become_user_is_checked_even_without_an_observation() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /unseen, text: one}
-                              become: true
-                              become_user: nobody
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /unseen, text: one}
+                  become: true
+                  become_user: nobody
+            """);
         assertThat(outlooks(plan, 0).getFirst())
                 .isEqualTo(new PlannedOutcome.Blocked("no rights", "there is no such user", ""));
     }
@@ -296,37 +272,32 @@ final class PlannerTest {
     @Test
     void registered_results_facts_and_conditions_reach_later_tasks_and_plays() throws Exception {
         notes.put("h1", Map.of("/a", "one"));
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /a, text: one}
-                              register: first
-                            - note: {path: "/{{first.text}}", text: "{{note.text}}"}
-                              when: '!first.changed'
-                            - note: {path: /x, text: x}
-                              when: note.text == 'never'
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /a, text: one}
+                  register: first
+                - note: {path: "/{{first.text}}", text: "{{note.text}}"}
+                  when: '!first.changed'
+                - note: {path: /x, text: x}
+                  when: note.text == 'never'
+            """);
         assertThat(outlooks(plan, 1).getFirst())
                 .isInstanceOfSatisfying(
                         PlannedOutcome.Acts.class,
                         a -> assertThat(a.acts().getFirst().subject()).isEqualTo("/one"));
-        assertThat(outlooks(plan, 2).getFirst())
-                .isEqualTo(new PlannedOutcome.Skipped("note.text == 'never'"));
+        assertThat(outlooks(plan, 2).getFirst()).isEqualTo(new PlannedOutcome.Skipped("note.text == 'never'"));
     }
 
     @Test
     void a_loop_has_an_iteration_per_item_and_run_once_has_one_host() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: all
-                          tasks:
-                            - note: {path: "/{{item}}", text: one}
-                              loop: [a, b]
-                              run_once: true
-                        """);
+        Plan plan = plan("""
+            - hosts: all
+              tasks:
+                - note: {path: "/{{item}}", text: one}
+                  loop: [a, b]
+                  run_once: true
+            """);
         assertThat(plan.plays().getFirst().tasks().getFirst().outlooks())
                 .singleElement()
                 .satisfies(o -> assertThat(o.turns()).hasSize(2))
@@ -335,13 +306,11 @@ final class PlannerTest {
 
     @Test
     void irreversible_changes_are_marked() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - note: {path: /tmp/a, text: one}
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              tasks:
+                - note: {path: /tmp/a, text: one}
+            """);
         assertThat(outlooks(plan, 0).getFirst())
                 .isInstanceOfSatisfying(
                         PlannedOutcome.Acts.class,
@@ -364,20 +333,17 @@ final class PlannerTest {
         Plan before = plan(ONE);
         notes.put("h2", Map.of("/a", "one"));
         assertThat(PlanDifference.of(before, plan(ONE), secrets))
-                .containsExactly(
-                        "h2: \"Note for {{inventory_hostname}}\" would make different changes");
+                .containsExactly("h2: \"Note for {{inventory_hostname}}\" would make different changes");
     }
 
     @Test
-    void a_change_approved_for_the_last_host_is_not_approved_for_one_that_is_last_now()
-            throws Exception {
-        String rolling =
-                """
-                - hosts: all
-                  strategy: {serial: 1}
-                  tasks:
-                    - note: {path: /a, text: one}
-                """;
+    void a_change_approved_for_the_last_host_is_not_approved_for_one_that_is_last_now() throws Exception {
+        String rolling = """
+            - hosts: all
+              strategy: {serial: 1}
+              tasks:
+                - note: {path: /a, text: one}
+            """;
         notes.put("h1", Map.of("/a", "one"));
         notes.put("h2", Map.of("/a", "one"));
         Plan before = plan(rolling);
@@ -386,14 +352,8 @@ final class PlannerTest {
         Plan now = plan(rolling);
         assertThat(PlanDifference.of(before, now, secrets)).hasSize(2);
         PlayPlan play = now.plays().getFirst();
-        PlayPlan turned =
-                new PlayPlan(
-                        play.number(),
-                        play.title(),
-                        play.policy(),
-                        play.rolls(),
-                        List.of("h1", "h3", "h2"),
-                        play.tasks());
+        PlayPlan turned = new PlayPlan(
+                play.number(), play.title(), play.policy(), play.rolls(), List.of("h1", "h3", "h2"), play.tasks());
         now = new Plan(now.id(), now.made(), now.asked(), now.files(), List.of(turned));
         assertThat(PlanDifference.of(before, now, secrets)).hasSize(2);
     }
@@ -406,17 +366,15 @@ final class PlannerTest {
 
     @Test
     void only_the_secret_part_of_a_string_is_masked() throws Exception {
-        Plan plan =
-                plan(
-                        """
-                        - hosts: h1
-                          secrets: [password]
-                          vars:
-                            password: hunter2xyz
-                            address: "db:{{password}}@host"
-                          tasks:
-                            - note: {path: /a, text: "port=8080\\nuse {{address}}\\nend of file"}
-                        """);
+        Plan plan = plan("""
+            - hosts: h1
+              secrets: [password]
+              vars:
+                password: hunter2xyz
+                address: "db:{{password}}@host"
+              tasks:
+                - note: {path: /a, text: "port=8080\\nuse {{address}}\\nend of file"}
+            """);
         assertThat(plan.changes()).isTrue();
         assertThat(secrets.mask("port=8080, end of file, db:hunter2xyz@host"))
                 .isEqualTo("port=8080, end of file, db:••••••@host");

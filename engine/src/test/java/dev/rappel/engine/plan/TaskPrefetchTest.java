@@ -42,10 +42,7 @@ final class TaskPrefetchTest {
 
     private List<PlannedOutcome> plan(String tasks) throws Failure, InterruptedException {
         String playbook = "- hosts: h1\n  tasks:\n" + tasks.indent(4);
-        return Planned.plays(playbook, Echo.ALL, hosts(), new KnownSecrets())
-                .getFirst()
-                .tasks()
-                .stream()
+        return Planned.plays(playbook, Echo.ALL, hosts(), new KnownSecrets()).getFirst().tasks().stream()
                 .flatMap(t -> t.outlooks().stream())
                 .flatMap(o -> o.turns().stream())
                 .toList();
@@ -53,29 +50,25 @@ final class TaskPrefetchTest {
 
     @Test
     void the_observations_of_all_tasks_share_one_round_trip() throws Exception {
-        List<PlannedOutcome> outlooks =
-                plan(
-                        """
-                        - echo: one
-                        - echo: two
-                        - echo: three
-                        """);
+        List<PlannedOutcome> outlooks = plan("""
+            - echo: one
+            - echo: two
+            - echo: three
+            """);
         assertThat(outlooks).hasSize(3).allMatch(PlannedOutcome.Same.class::isInstance);
         assertThat(asked).containsExactly(List.of("one", "two", "three"));
     }
 
     @Test
     void an_observation_that_depends_on_an_earlier_task_is_sent_later() throws Exception {
-        List<PlannedOutcome> outlooks =
-                plan(
-                        """
-                        - echo: one
-                          register: first
-                        - echo: "{{first.out}} more"
-                        - echo: three
-                          when: first.out == 'something else'
-                        - echo: four
-                        """);
+        List<PlannedOutcome> outlooks = plan("""
+            - echo: one
+              register: first
+            - echo: "{{first.out}} more"
+            - echo: three
+              when: first.out == 'something else'
+            - echo: four
+            """);
         assertThat(outlooks.get(2)).isInstanceOf(PlannedOutcome.Skipped.class);
         assertThat(asked).containsExactly(List.of("one", "four"), List.of("one more"));
     }
@@ -83,13 +76,11 @@ final class TaskPrefetchTest {
     @Test
     void a_failed_observation_affects_only_its_own_task() throws Exception {
         hangs = Optional.of("two");
-        List<PlannedOutcome> outlooks =
-                plan(
-                        """
-                        - echo: one
-                        - echo: two
-                        - echo: three
-                        """);
+        List<PlannedOutcome> outlooks = plan("""
+            - echo: one
+            - echo: two
+            - echo: three
+            """);
         assertThat(outlooks)
                 .containsExactly(
                         new PlannedOutcome.Same(),
@@ -165,10 +156,8 @@ final class TaskPrefetchTest {
     private static final class Echo implements Module<Echo.Arguments, String> {
         record Arguments(@dev.rappel.engine.module.FreeForm String word) {}
 
-        static final ModuleSpec<Arguments> SPEC =
-                ModuleSpec.of("echo", Arguments.class, "A word is said.", "")
-                        .results(
-                                new DeclaredOutput("out", ValueType.Simple.TEXT, "What was said."));
+        static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("echo", Arguments.class, "A word is said.", "")
+                .results(new DeclaredOutput("out", ValueType.Simple.TEXT, "What was said."));
 
         static final Modules ALL = OnlyModule.of(new Echo());
 

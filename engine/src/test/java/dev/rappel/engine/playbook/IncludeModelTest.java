@@ -39,25 +39,19 @@ final class IncludeModelTest {
                 includes.add(of);
                 write(folder, file, of);
             }
-            Files.writeString(
-                    folder.resolve("site.yml"),
-                    "- hosts: all\n  tasks:\n    - include_tasks: t0.yml\n");
+            Files.writeString(folder.resolve("site.yml"), "- hosts: all\n  tasks:\n    - include_tasks: t0.yml\n");
             DiagnosticCollector problems = new DiagnosticCollector();
-            Playbook playbook =
-                    new PlaybookReader(PlaybookContext.of(SampleModules.ALL), problems)
-                            .read(folder.resolve("site.yml"))
-                            .orElseThrow();
+            Playbook playbook = new PlaybookReader(PlaybookContext.of(SampleModules.ALL), problems)
+                    .read(folder.resolve("site.yml"))
+                    .orElseThrow();
             String as = "seed " + seed + ": " + includes;
             boolean circle = isCircular(0, new HashSet<>(), includes);
-            List<String> codes =
-                    problems.sorted().stream()
-                            .filter(d -> d.severity() == Diagnostic.Severity.ERROR)
-                            .map(d -> d.code().id())
-                            .distinct()
-                            .toList();
-            assertThat(codes)
-                    .as(as)
-                    .isEqualTo(circle ? List.of(PlaybookErrorCode.INCLUDE_CYCLE.id()) : List.of());
+            List<String> codes = problems.sorted().stream()
+                    .filter(d -> d.severity() == Diagnostic.Severity.ERROR)
+                    .map(d -> d.code().id())
+                    .distinct()
+                    .toList();
+            assertThat(codes).as(as).isEqualTo(circle ? List.of(PlaybookErrorCode.INCLUDE_CYCLE.id()) : List.of());
             if (!circle) {
                 assertThat(playbook.taskCount()).as(as).isEqualTo(count(0, includes));
             }

@@ -30,7 +30,8 @@ public final class SampleModules {
 
     record PackArguments(List<String> name) {}
 
-    record SetArguments(@RemainingArguments @DefaultValue("{}") Map<String, Value> facts) {}
+    record SetArguments(
+            @RemainingArguments @DefaultValue("{}") Map<String, Value> facts) {}
 
     record ProveArguments(
             @InterpretedAs(ArgumentTextKind.CONDITION) List<String> that,
@@ -38,45 +39,33 @@ public final class SampleModules {
             @InterpretedAs(ArgumentTextKind.FILE) Optional<String> file,
             @InterpretedAs(ArgumentTextKind.TEMPLATE) Optional<String> page) {}
 
-    private static final List<ModuleSpec<?>> SPECS =
-            List.of(
-                    ModuleSpec.of("run", RunArguments.class, "Runs.", "")
-                            .results(
-                                    new DeclaredOutput("rc", ValueType.Simple.INT, "Status."),
-                                    new DeclaredOutput("stdout", ValueType.Simple.TEXT, "Output."))
-                            .publishes(
-                                    new DeclaredOutput(
-                                            "service.version",
-                                            ValueType.Simple.VERSION,
-                                            "Which runs."),
-                                    new DeclaredOutput(
-                                            "service.leads",
-                                            ValueType.Simple.BOOL,
-                                            "Whether it leads.")),
-                    ModuleSpec.of("pack", PackArguments.class, "Packs.", ""),
-                    ModuleSpec.of("set_fact", SetArguments.class, "Sets.", ""),
-                    ModuleSpec.of("prove", ProveArguments.class, "Proves.", ""));
+    private static final List<ModuleSpec<?>> SPECS = List.of(
+            ModuleSpec.of("run", RunArguments.class, "Runs.", "")
+                    .results(
+                            new DeclaredOutput("rc", ValueType.Simple.INT, "Status."),
+                            new DeclaredOutput("stdout", ValueType.Simple.TEXT, "Output."))
+                    .publishes(
+                            new DeclaredOutput("service.version", ValueType.Simple.VERSION, "Which runs."),
+                            new DeclaredOutput("service.leads", ValueType.Simple.BOOL, "Whether it leads.")),
+            ModuleSpec.of("pack", PackArguments.class, "Packs.", ""),
+            ModuleSpec.of("set_fact", SetArguments.class, "Sets.", ""),
+            ModuleSpec.of("prove", ProveArguments.class, "Proves.", ""));
 
     private static Module<?, ?> none() {
         throw new IllegalStateException("only declared");
     }
 
-    public static final Modules ALL =
-            Modules.from(
-                    List.of(
-                            new ModuleSource() {
-                                @Override
-                                public String name() {
-                                    return "samples";
-                                }
+    public static final Modules ALL = Modules.from(List.of(new ModuleSource() {
+        @Override
+        public String name() {
+            return "samples";
+        }
 
-                                @Override
-                                public List<ModuleRegistration> modules() {
-                                    return SPECS.stream()
-                                            .map(spec ->
-                                                    new ModuleRegistration(
-                                                            spec, SampleModules::none))
-                                            .toList();
-                                }
-                            }));
+        @Override
+        public List<ModuleRegistration> modules() {
+            return SPECS.stream()
+                    .map(spec -> new ModuleRegistration(spec, SampleModules::none))
+                    .toList();
+        }
+    }));
 }

@@ -11,11 +11,10 @@ final class FailureTextTest {
 
     @Test
     void shows_what_why_evidence_and_help_each_on_its_own() {
-        Failure failure =
-                Failure.of(Failure.Kind.FAILED, "member etcd2 did not start")
-                        .why("exit status 1")
-                        .evidence(List.of("first", "second"))
-                        .help("look at its journal:\nrappel lab ssh etcd2");
+        Failure failure = Failure.of(Failure.Kind.FAILED, "member etcd2 did not start")
+                .why("exit status 1")
+                .evidence(List.of("first", "second"))
+                .help("look at its journal:\nrappel lab ssh etcd2");
         assertThat(text.lines("rappel: ", failure))
                 .containsExactly(
                         "rappel: member etcd2 did not start",

@@ -15,18 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page about a run. */
 final class HtmlReportTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private String report(String host) throws Exception {
         try (InputStream packed =
-                Objects.requireNonNull(
-                        HtmlReportTest.class.getResourceAsStream(
-                                "/released/rolled-back.jsonl.gz"))) {
-            String journal =
-                    new String(new GZIPInputStream(packed).readAllBytes(), StandardCharsets.UTF_8);
-            Path file =
-                    Files.writeString(
-                            folder.resolve("journal.jsonl"), journal.replace("etcd2", host));
+                Objects.requireNonNull(HtmlReportTest.class.getResourceAsStream("/released/rolled-back.jsonl.gz"))) {
+            String journal = new String(new GZIPInputStream(packed).readAllBytes(), StandardCharsets.UTF_8);
+            Path file = Files.writeString(folder.resolve("journal.jsonl"), journal.replace("etcd2", host));
             return HtmlReport.of(RecordedRun.read(file).orElseThrow(), ZoneOffset.UTC);
         }
     }

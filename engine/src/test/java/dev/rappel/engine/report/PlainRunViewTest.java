@@ -22,8 +22,7 @@ final class PlainRunViewTest {
     private static final List<String> BATCH = List.of("h1", "h2", "h3");
 
     private final StringWriter out = new StringWriter();
-    private final PlainRunView view =
-            new PlainRunView(Samples.plain(), false, new PrintWriter(out, true));
+    private final PlainRunView view = new PlainRunView(Samples.plain(), false, new PrintWriter(out, true));
 
     private void begins() {
         view.on(new Event.BatchStarted(Instant.EPOCH, 0, Optional.empty(), 0, BATCH));
@@ -38,13 +37,7 @@ final class PlainRunViewTest {
     }
 
     private void end(int task, String host) {
-        view.on(
-                new Event.TaskEnded(
-                        Instant.EPOCH,
-                        place(task, host),
-                        Event.TaskEnd.CHANGED,
-                        "",
-                        Duration.ZERO));
+        view.on(new Event.TaskEnded(Instant.EPOCH, place(task, host), Event.TaskEnd.CHANGED, "", Duration.ZERO));
     }
 
     private List<String> written() {
@@ -61,8 +54,7 @@ final class PlainRunViewTest {
         end(0, "h1");
         assertThat(written()).containsExactly("✓ h1 task 0 0.0s");
         starts(1);
-        assertThat(written())
-                .containsExactly("✓ h1 task 0 0.0s", "✓ h2 task 0 0.0s", "✓ h3 task 0 0.0s");
+        assertThat(written()).containsExactly("✓ h1 task 0 0.0s", "✓ h2 task 0 0.0s", "✓ h3 task 0 0.0s");
         end(1, "h2");
         view.on(new Event.BatchEnded(Instant.EPOCH, 0, 0, BATCH, Duration.ZERO, true));
         assertThat(written()).last().isEqualTo("✓ h2 task 1 0.0s");
@@ -75,27 +67,19 @@ final class PlainRunViewTest {
         for (String host : BATCH.subList(0, 2)) {
             view.on(new Event.BatchStarted(Instant.EPOCH, 0, Optional.empty(), 0, List.of(host)));
             view.on(new Event.TaskStarted(Instant.EPOCH, place(0, host)));
-            view.on(
-                    new Event.ActEnded(
-                            Instant.EPOCH, place(0, host), 0, act, false, Duration.ZERO));
+            view.on(new Event.ActEnded(Instant.EPOCH, place(0, host), 0, act, false, Duration.ZERO));
             end(0, host);
             view.on(new Event.BatchEnded(Instant.EPOCH, 0, 0, List.of(host), Duration.ZERO, true));
         }
         assertThat(written())
-                .containsExactly(
-                        "✓ h1 task 0: /etc/one.conf " + reasons + " 0.0s",
-                        "✓ h2 task 0: same as h1 0.0s");
+                .containsExactly("✓ h1 task 0: /etc/one.conf " + reasons + " 0.0s", "✓ h2 task 0: same as h1 0.0s");
     }
 
     @Test
     void a_failure_is_never_held_back() {
         begins();
         starts(0);
-        view.on(
-                new Event.TaskFailed(
-                        Instant.EPOCH,
-                        place(0, "h3"),
-                        Failure.of(Failure.Kind.FAILED, "it broke")));
+        view.on(new Event.TaskFailed(Instant.EPOCH, place(0, "h3"), Failure.of(Failure.Kind.FAILED, "it broke")));
         assertThat(written()).first().isEqualTo("✗ h3 task 0");
     }
 
@@ -104,21 +88,13 @@ final class PlainRunViewTest {
         TaskPlan task = new TaskPlan(0, "copy", "copy", "roll.yml:7:7", List.of());
         PlayPlan play = new PlayPlan(0, "web", "", false, BATCH, List.of(task));
         PlanRequest asked =
-                new PlanRequest(
-                        List.of(),
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false);
+                new PlanRequest(List.of(), List.of(), Optional.empty(), List.of(), List.of(), List.of(), false);
         Plan plan = new Plan("7K3", Instant.EPOCH, asked, List.of(), List.of(play));
         view.on(new Event.RunStarted(Instant.EPOCH, "run", plan, "journal", "ops", 1));
-        view.on(
-                new Event.TaskFailed(
-                        Instant.EPOCH,
-                        new Event.TaskPlace(0, 0, 0, "h1", "copy"),
-                        Failure.of(Failure.Kind.FAILED, "it broke")));
+        view.on(new Event.TaskFailed(
+                Instant.EPOCH,
+                new Event.TaskPlace(0, 0, 0, "h1", "copy"),
+                Failure.of(Failure.Kind.FAILED, "it broke")));
         assertThat(written()).contains("✗ h1 copy (roll.yml:7:7)");
     }
 }

@@ -46,8 +46,7 @@ public final class Samples {
     }
 
     static OutputSanitizer ascii() {
-        return new OutputSanitizer(
-                new TerminalCapabilities(false, StandardCharsets.US_ASCII, 80), secrets());
+        return new OutputSanitizer(new TerminalCapabilities(false, StandardCharsets.US_ASCII, 80), secrets());
     }
 
     static Act config() {
@@ -55,94 +54,77 @@ public final class Samples {
                 Kind.CHANGE,
                 "/etc/hello.conf",
                 "content, 0644 → 0600",
-                Optional.of(
-                        new Act.Difference(
-                                new Value.Text("a=1\nb=2\nc=3\nd=4\ne=5\nf=6\n"),
-                                new Value.Text(
-                                        "a=1\nb=2\nc=3\nd=4\ne=55\nf=6\npassword="
-                                                + SECRET
-                                                + "\n"))),
+                Optional.of(new Act.Difference(
+                        new Value.Text("a=1\nb=2\nc=3\nd=4\ne=5\nf=6\n"),
+                        new Value.Text("a=1\nb=2\nc=3\nd=4\ne=55\nf=6\npassword=" + SECRET + "\n"))),
                 false,
                 List.of());
     }
 
     static Act restart() {
-        return new Act(
-                Kind.INTERRUPT, "hello.service", "restart", Optional.empty(), true, List.of());
+        return new Act(Kind.INTERRUPT, "hello.service", "restart", Optional.empty(), true, List.of());
     }
 
     static Plan plan() {
         PlannedOutcome create = acts(Act.quiet(Kind.CREATE, "/opt/hello", "folder, 0755"));
         PlannedOutcome change = acts(config());
-        PlannedOutcome hidden =
-                acts(
-                        new Act(
-                                Kind.CHANGE,
-                                "/etc/hello.key",
-                                "content",
-                                Optional.of(
-                                        new Act.Difference(
-                                                new Value.Secret(new Value.Text("old")),
-                                                new Value.Secret(new Value.Text("new")))),
-                                false,
-                                List.of()));
-        PlannedOutcome restart =
-                new PlannedOutcome.Acts(
-                        List.of(restart()),
-                        Optional.of("a service that was restarted stays restarted"),
-                        new TreeSet<>(List.of("pid")));
-        PlannedOutcome blocked =
-                new PlannedOutcome.Blocked(
-                        "2 of 3 hosts must stay up",
-                        "h2 is down",
-                        "start h2 first: systemctl start");
-        PlayPlan before =
-                new PlayPlan(
+        PlannedOutcome hidden = acts(new Act(
+                Kind.CHANGE,
+                "/etc/hello.key",
+                "content",
+                Optional.of(new Act.Difference(
+                        new Value.Secret(new Value.Text("old")), new Value.Secret(new Value.Text("new")))),
+                false,
+                List.of()));
+        PlannedOutcome restart = new PlannedOutcome.Acts(
+                List.of(restart()),
+                Optional.of("a service that was restarted stays restarted"),
+                new TreeSet<>(List.of("pid")));
+        PlannedOutcome blocked = new PlannedOutcome.Blocked(
+                "2 of 3 hosts must stay up", "h2 is down", "start h2 first: systemctl start");
+        PlayPlan before = new PlayPlan(
+                0,
+                "Before",
+                "all hosts at once",
+                false,
+                List.of("h1", "h2", "h3"),
+                List.of(
+                        task(0, "The folder", create, create, new PlannedOutcome.Same()),
+                        task(1, "Its owner", blocked, new PlannedOutcome.Same(), create),
+                        task(
+                                2,
+                                "Nothing to see",
+                                new PlannedOutcome.Same(Optional.of("the disk is slow")),
+                                new PlannedOutcome.Skipped("when: false"),
+                                new PlannedOutcome.Same())));
+        PlayPlan roll = new PlayPlan(
+                1,
+                "Roll",
+                "one host at a time, last: leader (now h1)",
+                true,
+                List.of("h2", "h3", "h1"),
+                List.of(
+                        task(0, "The configuration of the service", change, change, change),
+                        task(1, "The key", hidden, hidden, hidden),
+                        task(2, "It runs what is installed", restart, restart, restart),
+                        task(
+                                3,
+                                "It serves",
+                                new PlannedOutcome.Later("said.stdout"),
+                                new PlannedOutcome.Later("said.stdout"),
+                                new PlannedOutcome.Same())));
+        PlayPlan after = new PlayPlan(
+                2,
+                "After",
+                "all hosts at once",
+                false,
+                List.of("h1", "h2", "h3"),
+                List.of(task(
                         0,
-                        "Before",
-                        "all hosts at once",
-                        false,
-                        List.of("h1", "h2", "h3"),
-                        List.of(
-                                task(0, "The folder", create, create, new PlannedOutcome.Same()),
-                                task(1, "Its owner", blocked, new PlannedOutcome.Same(), create),
-                                task(
-                                        2,
-                                        "Nothing to see",
-                                        new PlannedOutcome.Same(Optional.of("the disk is slow")),
-                                        new PlannedOutcome.Skipped("when: false"),
-                                        new PlannedOutcome.Same())));
-        PlayPlan roll =
-                new PlayPlan(
-                        1,
-                        "Roll",
-                        "one host at a time, last: leader (now h1)",
-                        true,
-                        List.of("h2", "h3", "h1"),
-                        List.of(
-                                task(0, "The configuration of the service", change, change, change),
-                                task(1, "The key", hidden, hidden, hidden),
-                                task(2, "It runs what is installed", restart, restart, restart),
-                                task(
-                                        3,
-                                        "It serves",
-                                        new PlannedOutcome.Later("said.stdout"),
-                                        new PlannedOutcome.Later("said.stdout"),
-                                        new PlannedOutcome.Same())));
-        PlayPlan after =
-                new PlayPlan(
-                        2,
-                        "After",
-                        "all hosts at once",
-                        false,
-                        List.of("h1", "h2", "h3"),
-                        List.of(
-                                task(
-                                        0,
-                                        "Nothing",
-                                        new PlannedOutcome.Same(),
-                                        new PlannedOutcome.Same(),
-                                        new PlannedOutcome.Same())));
+                        "Nothing",
+                        new PlannedOutcome.Same(),
+                        new PlannedOutcome.Same(),
+                        new PlannedOutcome.Same())));
         return new Plan("7K3", AT, asked(), List.of(), List.of(before, roll, after));
     }
 
@@ -153,21 +135,14 @@ public final class Samples {
 
     private static PlanRequest asked() {
         return new PlanRequest(
-                List.of("roll.yml"),
-                List.of("hosts.yml"),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of(),
-                false);
+                List.of("roll.yml"), List.of("hosts.yml"), Optional.empty(), List.of(), List.of(), List.of(), false);
     }
 
     private static PlannedOutcome acts(Act act) {
         return new PlannedOutcome.Acts(List.of(act), Optional.empty(), new TreeSet<>());
     }
 
-    private static TaskPlan task(
-            int number, String title, PlannedOutcome h1, PlannedOutcome h2, PlannedOutcome h3) {
+    private static TaskPlan task(int number, String title, PlannedOutcome h1, PlannedOutcome h2, PlannedOutcome h3) {
         return new TaskPlan(
                 number,
                 title,
@@ -185,38 +160,27 @@ public final class Samples {
         TaskPlace start = new TaskPlace(1, 2, 0, "h2", "It runs what is installed");
         TaskPlace start3 = new TaskPlace(1, 2, 0, "h3", "It runs what is installed");
         Value.MapValue seen = new Value.MapValue(new LinkedHashMap<>());
-        Failure failure =
-                Failure.of(Failure.Kind.FAILED, "hello.service did not start")
-                        .why("its main process ended with status 1 after 0.2 s")
-                        .help("journalctl -u hello.service on h3")
-                        .evidence(
-                                List.of("hello[77]: cannot bind", "hello[77]: password " + SECRET));
-        Failure gone =
-                Failure.of(Failure.Kind.UNREACHABLE, "h4 (10.0.0.4 port 22) does not answer")
-                        .why("no answer within 10 s")
-                        .help("ssh -p 22 10.0.0.4 true");
+        Failure failure = Failure.of(Failure.Kind.FAILED, "hello.service did not start")
+                .why("its main process ended with status 1 after 0.2 s")
+                .help("journalctl -u hello.service on h3")
+                .evidence(List.of("hello[77]: cannot bind", "hello[77]: password " + SECRET));
+        Failure gone = Failure.of(Failure.Kind.UNREACHABLE, "h4 (10.0.0.4 port 22) does not answer")
+                .why("no answer within 10 s")
+                .help("ssh -p 22 10.0.0.4 true");
         RollbackRecipe.Input previous = new RollbackRecipe.Input("OLD", "the previous release");
         return List.of(
-                new Event.RunStarted(
-                        AT,
-                        "20261121-100211-7K3",
-                        plan(),
-                        "/state/journal.jsonl",
-                        "ops on jump",
-                        4711),
+                new Event.RunStarted(AT, "20261121-100211-7K3", plan(), "/state/journal.jsonl", "ops on jump", 4711),
                 new Event.LeftoversStopped(AT, "h2", List.of("sleep (process 812)")),
                 new Event.RollbackChanged(
                         AT,
-                        Optional.of(
-                                new RollbackRecipe(
-                                        Optional.of("back.yml"),
-                                        List.of("archive=OLD"),
-                                        List.of(previous),
-                                        List.of("archive"),
-                                        Optional.empty()))),
+                        Optional.of(new RollbackRecipe(
+                                Optional.of("back.yml"),
+                                List.of("archive=OLD"),
+                                List.of(previous),
+                                List.of("archive"),
+                                Optional.empty()))),
                 new Event.PlayStarted(AT, 1, "Roll", List.of("h2", "h3", "h1"), true),
-                new Event.OrderDecided(
-                        AT, 1, Optional.empty(), List.of("h2", "h3", "h1"), List.of("h1")),
+                new Event.OrderDecided(AT, 1, Optional.empty(), List.of("h2", "h3", "h1"), List.of("h1")),
                 new Event.BatchStarted(AT, 1, Optional.of("east"), 1, List.of("h2")),
                 new Event.TaskStarted(AT, conf),
                 new Event.ChangeStarted(
@@ -243,28 +207,17 @@ public final class Samples {
                 new Event.SoakStarted(AT, 1, Duration.ofSeconds(2)),
                 new Event.StopRequested(AT),
                 new Event.TaskEnded(
-                        AT,
-                        new TaskPlace(1, 1, 0, "h3", "The key"),
-                        TaskEnd.SKIPPED,
-                        "when: false",
-                        Duration.ZERO),
-                new Event.GuardAsked(
-                        AT,
-                        start3,
-                        restart(),
-                        new GuardVerdict.Denied("h2 is down", "start it", seen)),
+                        AT, new TaskPlace(1, 1, 0, "h3", "The key"), TaskEnd.SKIPPED, "when: false", Duration.ZERO),
+                new Event.GuardAsked(AT, start3, restart(), new GuardVerdict.Denied("h2 is down", "start it", seen)),
                 new Event.TaskFailed(AT, start3, failure),
                 new Event.TaskEnded(AT, start3, TaskEnd.FAILED, "", Duration.ofMillis(90)),
                 new Event.UndoStarted(AT, "h3", 2),
                 new Event.ActStarted(AT, start3, 0, restart(), true),
                 new Event.ActRefused(AT, start3, 0),
-                new Event.UndoEnded(
-                        AT, "h3", Optional.empty(), List.of(), true, Duration.ofMillis(700)),
-                new Event.UndoEnded(
-                        AT, "h5", Optional.of(failure), List.of(), false, Duration.ofMillis(700)),
+                new Event.UndoEnded(AT, "h3", Optional.empty(), List.of(), true, Duration.ofMillis(700)),
+                new Event.UndoEnded(AT, "h5", Optional.of(failure), List.of(), false, Duration.ofMillis(700)),
                 new Event.HostLost(AT, "h4", gone),
-                new Event.BackgroundEnded(
-                        AT, "clients", seen, List.of("0 errors", "longest gap 38 ms")),
+                new Event.BackgroundEnded(AT, "clients", seen, List.of("0 errors", "longest gap 38 ms")),
                 new Event.RunEnded(
                         AT,
                         "20261121-100211-7K3",
@@ -283,13 +236,7 @@ public final class Samples {
                                         List.of()),
                                 new NextCommand(
                                         NextCommand.Purpose.ROLLBACK,
-                                        List.of(
-                                                "run",
-                                                "back.yml",
-                                                "-i",
-                                                "my hosts.yml",
-                                                "-e",
-                                                "archive=OLD"),
+                                        List.of("run", "back.yml", "-i", "my hosts.yml", "-e", "archive=OLD"),
                                         List.of(previous))),
                         Duration.ofMillis(83_400)));
     }

@@ -38,37 +38,25 @@ final class TimeAxisTest {
 
     @Test
     void a_service_that_does_not_start_is_back_once_it_is_rolled_back() {
-        assertThat(
-                        note(
-                                started(1),
-                                new Event.UndoStarted(at(4), "h1", 1),
-                                undone(9, Optional.empty())))
+        assertThat(note(started(1), new Event.UndoStarted(at(4), "h1", 1), undone(9, Optional.empty())))
                 .isEqualTo("interrupted for 8.0s");
     }
 
     @Test
     void rolling_back_an_interruption_interrupts_again() {
         Step step = new Step.Run(Script.of("true", Duration.ofSeconds(1)));
-        assertThat(
-                        note(
-                                started(1),
-                                new Event.ActEnded(
-                                        at(2),
-                                        RESTART,
-                                        0,
-                                        Samples.restart(),
-                                        false,
-                                        Duration.ofSeconds(1)),
-                                new Event.UndoStarted(at(5), "h1", 1),
-                                new Event.UndoStepStarted(at(6), RESTART, step),
-                                undone(9, Optional.empty())))
+        assertThat(note(
+                        started(1),
+                        new Event.ActEnded(at(2), RESTART, 0, Samples.restart(), false, Duration.ofSeconds(1)),
+                        new Event.UndoStarted(at(5), "h1", 1),
+                        new Event.UndoStepStarted(at(6), RESTART, step),
+                        undone(9, Optional.empty())))
                 .isEqualTo("interrupted for 4.0s");
     }
 
     @Test
     void a_service_that_could_not_be_rolled_back_is_not_back() {
         Failure stuck = Failure.of(Failure.Kind.STUCK, "it does not start");
-        assertThat(note(started(1), undone(9, Optional.of(stuck))))
-                .isEqualTo("interrupted since 10:02:12");
+        assertThat(note(started(1), undone(9, Optional.of(stuck)))).isEqualTo("interrupted since 10:02:12");
     }
 }

@@ -48,8 +48,7 @@ final class ViewsGoldenTest {
     void a_plan_without_changes_says_so() {
         PlanText text = new PlanText(Samples.plain(), false, ZoneOffset.UTC);
 
-        assertThat(text.end(Samples.nothing(), Optional.empty()))
-                .isEqualTo("No changes. 3 hosts up to date.");
+        assertThat(text.end(Samples.nothing(), Optional.empty())).isEqualTo("No changes. 3 hosts up to date.");
         assertThat(text.lines(Samples.nothing(), Duration.ZERO)).contains("  nothing to do");
     }
 
@@ -83,13 +82,10 @@ final class ViewsGoldenTest {
     @Test
     void no_view_shows_a_secret() {
         EventJson json = new EventJson(Samples.secrets());
-        List<String> shown =
-                List.of(
-                        plan(Samples.plain(), true),
-                        events(Samples.plain(), true),
-                        Samples.events().stream()
-                                .map(e -> json.write(e).toString())
-                                .collect(Collectors.joining("\n")));
+        List<String> shown = List.of(
+                plan(Samples.plain(), true),
+                events(Samples.plain(), true),
+                Samples.events().stream().map(e -> json.write(e).toString()).collect(Collectors.joining("\n")));
 
         assertThat(shown).allSatisfy(s -> assertThat(s).doesNotContain(Samples.SECRET));
     }

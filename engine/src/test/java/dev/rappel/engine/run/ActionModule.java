@@ -38,9 +38,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     public record Client(@DefaultValue("db") String service) implements ServiceClient {
         @Override
         public ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException {
-            byte[] id =
-                    host.read("cluster", 100)
-                            .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "down"));
+            byte[] id = host.read("cluster", 100).orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "down"));
             return new ServiceIdentity(service, new String(id, StandardCharsets.UTF_8), true);
         }
     }
@@ -55,15 +53,11 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
             @DefaultValue("command") String kind,
             @FlattenedRecord Client client) {}
 
-    private static final ModuleSpec<Arguments> SPEC =
-            ModuleSpec.of("action", Arguments.class, "An action is done.", "")
-                    .results(
-                            new DeclaredOutput(
-                                    "output", ValueType.Simple.TEXT, "What it returned."));
+    private static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("action", Arguments.class, "An action is done.", "")
+            .results(new DeclaredOutput("output", ValueType.Simple.TEXT, "What it returned."));
 
     static final Modules WITH_KEEP =
-            Modules.from(
-                    List.of(new OnlyModule(new KeepModule()), new OnlyModule(new ActionModule())));
+            Modules.from(List.of(new OnlyModule(new KeepModule()), new OnlyModule(new ActionModule())));
 
     @Override
     public ModuleSpec<Arguments> spec() {
@@ -73,40 +67,29 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     @Override
     public ObservationMethod<Boolean> observe(ModuleCall<Arguments> call) {
         if (isObservable(call.args())) {
-            return new ObservationMethod.Direct<>(host ->
-                    !Arrays.equals(
-                            host.read(call.args().key(), 100).orElseThrow(),
-                            call.args().value().getBytes(StandardCharsets.UTF_8)));
+            return new ObservationMethod.Direct<>(host -> !Arrays.equals(
+                    host.read(call.args().key(), 100).orElseThrow(),
+                    call.args().value().getBytes(StandardCharsets.UTF_8)));
         }
-        return new ObservationMethod.Direct<>(host ->
-                call.done().isEmpty()
-                        && (!call.args().kind().equals("role")
-                                || host.read("leader", 100).isPresent()));
+        return new ObservationMethod.Direct<>(host -> call.done().isEmpty()
+                && (!call.args().kind().equals("role")
+                        || host.read("leader", 100).isPresent()));
     }
 
     @Override
     public Change<Boolean> diff(Boolean needed, ModuleCall<Arguments> call) {
         Arguments args = call.args();
-        Act act =
-                Act.quiet(
-                        args.kind().matches("restart|stop") ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
-                        isObservable(args) ? args.key() : args.kind(),
-                        "runs",
-                        put(args, args.value()));
-        List<Effect> effects =
-                switch (args.kind()) {
-                    case "role" -> List.of(Approval.FOLLOWS_ROLE);
-                    case "outage" ->
-                            List.of(
-                                    new Disruption(
-                                            new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
-                    case "stop" ->
-                            List.of(
-                                    new Disruption(
-                                            new Disruption.Unit(args.key()),
-                                            Disruption.Extent.LASTING));
-                    default -> List.of();
-                };
+        Act act = Act.quiet(
+                args.kind().matches("restart|stop") ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
+                isObservable(args) ? args.key() : args.kind(),
+                "runs",
+                put(args, args.value()));
+        List<Effect> effects = switch (args.kind()) {
+            case "role" -> List.of(Approval.FOLLOWS_ROLE);
+            case "outage" -> List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
+            case "stop" -> List.of(new Disruption(new Disruption.Unit(args.key()), Disruption.Extent.LASTING));
+            default -> List.of();
+        };
         return needed
                 ? new Change.Some<>(List.of(act.declaring(effects)), false, Set.of("output"))
                 : new Change.None<>();
@@ -117,12 +100,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     }
 
     private static Step put(Arguments args, String value) {
-        return new Step.Run(
-                Script.of(
-                        "put",
-                        Duration.ofSeconds(5),
-                        new Value.Text(args.key()),
-                        new Value.Text(value)));
+        return new Step.Run(Script.of("put", Duration.ofSeconds(5), new Value.Text(args.key()), new Value.Text(value)));
     }
 
     @Override
@@ -139,9 +117,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
 
     @Override
     public Undo undo(Boolean before, ModuleCall<Arguments> call, Change.Some<Boolean> change) {
-        return call.args().kind().equals("command")
-                ? new Undo.Impossible("it is a command")
-                : new Undo.Nothing();
+        return call.args().kind().equals("command") ? new Undo.Impossible("it is a command") : new Undo.Nothing();
     }
 
     @Override

@@ -26,7 +26,9 @@ final class ApprovalTest {
     private static final String CONFIG = "keep: {key: conf, value: new, mode: shown}";
     private static final String COMMAND = "action: {key: ran}";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Trial trial;
 
     @BeforeEach
@@ -37,12 +39,11 @@ final class ApprovalTest {
 
     /** Somebody edits the configuration of h3 when the run puts this key on that host. */
     private void hotFixAt(String host, String key) {
-        trial.hosts.onPut =
-                (h, k) -> {
-                    if (h.equals(host) && k.equals(key)) {
-                        trial.hosts.of("h3").put("conf", "hot fix");
-                    }
-                };
+        trial.hosts.onPut = (h, k) -> {
+            if (h.equals(host) && k.equals(key)) {
+                trial.hosts.of("h3").put("conf", "hot fix");
+            }
+        };
     }
 
     private Failure assertHotFixIsKept(String playbook) throws Exception {
@@ -55,10 +56,9 @@ final class ApprovalTest {
 
     /** Plans without running. */
     private Plan plan(String playbook) {
-        trial.afterPlan =
-                () -> {
-                    throw new CancellationException();
-                };
+        trial.afterPlan = () -> {
+            throw new CancellationException();
+        };
         assertThatThrownBy(() -> trial.run(playbook)).isInstanceOf(CancellationException.class);
         return trial.plans.getLast();
     }
@@ -115,7 +115,8 @@ final class ApprovalTest {
     @Test
     void a_command_may_rewrite_the_file_that_a_later_task_manages() throws Exception {
         trial.putEverywhere("conf", "old");
-        assertThat(trial.run(roll("action: {key: conf, value: default}", CONFIG)).failure())
+        assertThat(trial.run(roll("action: {key: conf, value: default}", CONFIG))
+                        .failure())
                 .isEmpty();
         assertThat(trial.hosts.of("h3")).containsEntry("conf", "new");
     }
@@ -124,10 +125,9 @@ final class ApprovalTest {
     void known_later_on_one_host_approves_nothing_on_another() throws Exception {
         trial.putEverywhere("conf", "old");
         hotFixAt("h1", "conf");
-        assertHotFixIsKept(
-                roll(
-                        COMMAND + ", register: ran, when: inventory_hostname == 'h1'",
-                        CONFIG + ", when: \"!ran.skipped || inventory_hostname != 'h1'\""));
+        assertHotFixIsKept(roll(
+                COMMAND + ", register: ran, when: inventory_hostname == 'h1'",
+                CONFIG + ", when: \"!ran.skipped || inventory_hostname != 'h1'\""));
         assertThat(trial.plans.getLast().plays().getFirst().tasks().getLast().turns("h1"))
                 .singleElement()
                 .isInstanceOf(PlannedOutcome.Later.class);
@@ -138,7 +138,8 @@ final class ApprovalTest {
         trial.hosts.of("h3").put("leader", "yes");
         trial.afterPlan =
                 () -> trial.hosts.of("h2").put("leader", trial.hosts.of("h3").remove("leader"));
-        assertThat(trial.run(roll("action: {key: transferred, kind: role}")).failure()).isEmpty();
+        assertThat(trial.run(roll("action: {key: transferred, kind: role}")).failure())
+                .isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h2 put transferred=done");
     }
 
@@ -153,9 +154,8 @@ final class ApprovalTest {
     @Test
     void a_run_may_replace_the_cluster_itself() throws Exception {
         trial.putEverywhere("cluster", "c1");
-        assertThat(
-                        trial.run(play("", "action: {key: cluster, value: c2}") + roll(CONFIG))
-                                .failure())
+        assertThat(trial.run(play("", "action: {key: cluster, value: c2}") + roll(CONFIG))
+                        .failure())
                 .isEmpty();
     }
 
@@ -165,29 +165,20 @@ final class ApprovalTest {
         Plan saved = plan(roll(COMMAND));
         trial.hosts.of("h2").put("cluster", "c2");
         assertThat(differences(saved, roll(COMMAND)))
-                .containsExactly(
-                        "h2: the plan is for db cluster c1, but the host is now in cluster c2");
+                .containsExactly("h2: the plan is for db cluster c1, but the host is now in cluster c2");
     }
 
     @Test
     void wording_messages_and_script_text_do_not_make_a_plan_stale() throws Exception {
         trial.hosts.of("h1").put("conf", "new");
-        Plan saved =
-                edited(
-                        plan(roll(COMMAND, CONFIG)),
-                        json -> {
-                            json.findParents("outlook")
-                                    .forEach(turn ->
-                                            ((ObjectNode) turn).put("message", "fsync takes 8 ms"));
-                            json.findParents("description")
-                                    .forEach(act ->
-                                            ((ObjectNode) act).put("description", "other words"));
-                            json.findParents("script")
-                                    .forEach(step ->
-                                            ((ObjectNode) step).put("script", "other code"));
-                        });
+        Plan saved = edited(plan(roll(COMMAND, CONFIG)), json -> {
+            json.findParents("outlook").forEach(turn -> ((ObjectNode) turn).put("message", "fsync takes 8 ms"));
+            json.findParents("description").forEach(act -> ((ObjectNode) act).put("description", "other words"));
+            json.findParents("script").forEach(step -> ((ObjectNode) step).put("script", "other code"));
+        });
         assertThat(differences(saved, roll(COMMAND, CONFIG))).isEmpty();
-        assertThat(differences(saved, roll("action: {key: ran, value: other}", CONFIG))).hasSize(3);
+        assertThat(differences(saved, roll("action: {key: ran, value: other}", CONFIG)))
+                .hasSize(3);
     }
 
     @Test
@@ -202,14 +193,10 @@ final class ApprovalTest {
     @Test
     void a_legacy_plan_is_compared_by_kind_subject_and_file_difference() throws Exception {
         trial.putEverywhere("cluster", "c1");
-        Plan saved =
-                edited(
-                        plan(roll(COMMAND, CONFIG)),
-                        json -> {
-                            json.remove("identities");
-                            json.findParents("steps")
-                                    .forEach(act -> ((ObjectNode) act).putArray("steps"));
-                        });
+        Plan saved = edited(plan(roll(COMMAND, CONFIG)), json -> {
+            json.remove("identities");
+            json.findParents("steps").forEach(act -> ((ObjectNode) act).putArray("steps"));
+        });
         assertThat(differences(saved, roll(COMMAND, CONFIG))).isEmpty();
         trial.hosts.of("h3").put("conf", "hot fix");
         assertThat(differences(saved, roll(COMMAND, CONFIG)))
@@ -224,35 +211,18 @@ final class ApprovalTest {
         Plan saved = edited(plan(playbook), json -> json.remove("identities"));
         assertThat(differences(saved, playbook)).isEmpty();
         trial.putEverywhere("cluster", "c1");
-        assertThat(differences(saved, playbook))
-                .singleElement()
-                .asString()
-                .contains("c1 is serving");
+        assertThat(differences(saved, playbook)).singleElement().asString().contains("c1 is serving");
         assertThat(differences(plan(playbook), playbook)).isEmpty();
     }
 
     @Test
     void an_unchanged_playbook_may_be_in_another_installation() throws Exception {
         Plan plan = plan(roll(CONFIG));
-        BiFunction<String, String, Plan> at =
-                (path, hash) ->
-                        new Plan(
-                                plan.id(),
-                                plan.made(),
-                                plan.asked(),
-                                List.of(new Plan.FileHash(path, hash)),
-                                plan.plays());
-        assertThat(
-                        PlanDifference.of(
-                                at.apply("/v1/p.yml", "aa"),
-                                at.apply("/v2/p.yml", "aa"),
-                                trial.secrets))
+        BiFunction<String, String, Plan> at = (path, hash) ->
+                new Plan(plan.id(), plan.made(), plan.asked(), List.of(new Plan.FileHash(path, hash)), plan.plays());
+        assertThat(PlanDifference.of(at.apply("/v1/p.yml", "aa"), at.apply("/v2/p.yml", "aa"), trial.secrets))
                 .isEmpty();
-        assertThat(
-                        PlanDifference.of(
-                                at.apply("/v1/p.yml", "aa"),
-                                at.apply("/v2/p.yml", "bb"),
-                                trial.secrets))
+        assertThat(PlanDifference.of(at.apply("/v1/p.yml", "aa"), at.apply("/v2/p.yml", "bb"), trial.secrets))
                 .isNotEmpty();
     }
 }

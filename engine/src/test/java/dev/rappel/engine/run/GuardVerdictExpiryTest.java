@@ -19,8 +19,7 @@ final class GuardVerdictExpiryTest {
         return new Ended(process.waitFor(), out.strip(), err.strip());
     }
 
-    private static final String ACTS =
-            GuardVerdictExpiry.CHECK + "echo \"$1 ${rappel_asked-}${rappel_good-}\"";
+    private static final String ACTS = GuardVerdictExpiry.CHECK + "echo \"$1 ${rappel_asked-}${rappel_good-}\"";
 
     private static long uptime() throws Exception {
         return Long.parseLong(sh(GuardVerdictExpiry.UPTIME, 0).out());

@@ -23,11 +23,10 @@ final class GuardedTest {
 
     private static String all(String mode) {
         return """
-        - hosts: all
-          tasks:
-            - keep: {key: a, value: one, mode: %s}
-        """
-                .formatted(mode);
+            - hosts: all
+              tasks:
+                - keep: {key: a, value: one, mode: %s}
+            """.formatted(mode);
     }
 
     @Test
@@ -38,15 +37,15 @@ final class GuardedTest {
         for (int i = 0; i < done.size(); i += 3) {
             String host = done.get(i).substring(0, 2);
             assertThat(done.subList(i, i + 3))
-                    .containsExactly(
-                            host + " put down=yes", host + " drop down", host + " put a=one");
+                    .containsExactly(host + " put down=yes", host + " drop down", host + " put a=one");
         }
     }
 
     @Test
     void an_expired_verdict_is_checked_again() throws Exception {
         trial.hosts.asleep.addAll(List.of(4, 0));
-        assertThat(trial.run(all("away").replace("hosts: all", "hosts: h1")).failure()).isEmpty();
+        assertThat(trial.run(all("away").replace("hosts: all", "hosts: h1")).failure())
+                .isEmpty();
         assertThat(trial.all(Event.GuardAsked.class)).hasSize(2);
         assertThat(trial.hosts.done()).hasSize(3);
     }
@@ -65,21 +64,18 @@ final class GuardedTest {
     @Test
     void a_rollback_also_needs_a_fresh_verdict() throws Exception {
         trial.hosts.asleep.addAll(List.of(0, 60, 0));
-        Event.RunEnded end =
-                trial.run(
-                        all("away").replace("hosts: all", "hosts: h1")
-                                + "    - keep: {key: b, value: one, mode: fails}\n");
+        Event.RunEnded end = trial.run(
+                all("away").replace("hosts: all", "hosts: h1") + "    - keep: {key: b, value: one, mode: fails}\n");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(trial.hosts.asleep).isEmpty();
         assertThat(trial.hosts.of("h1")).isEmpty();
     }
 
-    private static final String OUSTS =
-            """
-            - hosts: h1
-              tasks:
-                - keep: {key: a, value: one, mode: ousts}
-            """;
+    private static final String OUSTS = """
+        - hosts: h1
+          tasks:
+            - keep: {key: a, value: one, mode: ousts}
+        """;
 
     @Test
     void a_remedy_runs_first_and_is_journaled() throws Exception {
@@ -90,9 +86,8 @@ final class GuardedTest {
                 .extracting(Event.Progress::text)
                 .containsExactly("there is a guest");
         assertThat(JournalReader.read(trial.journal))
-                .filteredOn(event ->
-                        (event instanceof Event.ActStarted started && started.remedy())
-                                || (event instanceof Event.ActEnded ended && ended.remedy()))
+                .filteredOn(event -> (event instanceof Event.ActStarted started && started.remedy())
+                        || (event instanceof Event.ActEnded ended && ended.remedy()))
                 .hasSize(2);
         assertThat(RecordedRun.read(trial.journal).orElseThrow().unfinished()).isEmpty();
     }
@@ -104,8 +99,7 @@ final class GuardedTest {
         Failure failure = trial.run(OUSTS).failure().orElseThrow();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.REFUSED);
         assertThat(failure.why()).isEqualTo("there is a guest");
-        assertThat(trial.hosts.done())
-                .containsExactly("h1 drop guest", "h1 drop guest", "h1 drop guest");
+        assertThat(trial.hosts.done()).containsExactly("h1 drop guest", "h1 drop guest", "h1 drop guest");
     }
 
     @Test
@@ -116,21 +110,18 @@ final class GuardedTest {
 
     @Test
     void a_guarded_change_is_not_rolled_back_while_another_host_is_down() throws Exception {
-        trial.hosts.onPut =
-                (_, key) -> {
-                    if (key.equals("b")) {
-                        trial.hosts.of("h3").put("down", "yes");
-                    }
-                };
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: all
-                          strategy: {serial: 1}
-                          tasks:
-                            - keep: {key: a, value: one, mode: away}
-                            - keep: {key: b, value: one, mode: fails}
-                        """);
+        trial.hosts.onPut = (_, key) -> {
+            if (key.equals("b")) {
+                trial.hosts.of("h3").put("down", "yes");
+            }
+        };
+        Event.RunEnded end = trial.run("""
+            - hosts: all
+              strategy: {serial: 1}
+              tasks:
+                - keep: {key: a, value: one, mode: away}
+                - keep: {key: b, value: one, mode: fails}
+            """);
         Failure failure = end.failure().orElseThrow();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(failure.getMessage()).contains("h1 was left in its current state", "h3 is down");
@@ -151,22 +142,16 @@ final class GuardedTest {
         DisruptionMutex locks = new DisruptionMutex();
         CountDownLatch said = new CountDownLatch(1);
         DisruptionMutex.Held first = locks.acquire(List.of("h1", "h2"), "h1", _ -> {});
-        Thread other =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            try (DisruptionMutex.Held _ =
-                                    locks.acquire(
-                                            List.of("h1", "h2"),
-                                            "h2",
-                                            what -> {
-                                                assertThat(what).startsWith("waiting for h1");
-                                                said.countDown();
-                                            })) {
-                                assertThat(said.getCount()).isZero();
-                            } catch (InterruptedException e) {
-                                throw new IllegalStateException(e);
-                            }
-                        });
+        Thread other = Thread.ofVirtual().start(() -> {
+            try (DisruptionMutex.Held _ = locks.acquire(List.of("h1", "h2"), "h2", what -> {
+                assertThat(what).startsWith("waiting for h1");
+                said.countDown();
+            })) {
+                assertThat(said.getCount()).isZero();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        });
         said.await();
         first.close();
         other.join();
@@ -174,8 +159,7 @@ final class GuardedTest {
 
     @Test
     void a_failed_rollback_prevents_other_rollbacks_in_the_partition() throws Exception {
-        Event.RunEnded end =
-                trial.run(all("away") + "    - keep: {key: b, value: one, mode: fails_stuck}\n");
+        Event.RunEnded end = trial.run(all("away") + "    - keep: {key: b, value: one, mode: fails_stuck}\n");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(trial.all(Event.UndoEnded.class))
                 .extracting(e -> e.stuck().orElseThrow().what())
@@ -187,41 +171,35 @@ final class GuardedTest {
     void the_play_guard_runs_before_each_interruption() throws Exception {
         trial.hosts.of("h1").put("quorum", "whole");
         trial.hosts.of("h2").put("quorum", "lost");
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1, h2
-                          strategy:
-                            serial: 1
-                            guard:
-                              - name: The others are there
-                                keep: {key: quorum, value: whole, mode: proves}
-                          tasks:
-                            - keep: {key: a, value: one, mode: guarded}
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1, h2
+              strategy:
+                serial: 1
+                guard:
+                  - name: The others are there
+                    keep: {key: quorum, value: whole, mode: proves}
+              tasks:
+                - keep: {key: a, value: one, mode: guarded}
+            """);
         assertThat(end.failure().orElseThrow().why())
-                .isEqualTo(
-                        "the play's guard \"The others are there\" fails: expected: quorum  →"
-                                + " whole");
+                .isEqualTo("the play's guard \"The others are there\" fails: expected: quorum  →" + " whole");
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
     }
 
     @Test
     void an_unreachable_delegate_fails_the_guard_and_not_the_host() throws Exception {
         trial.hosts.onPut = (_, _) -> trial.hosts.isGone("h3");
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1, h2
-                          strategy:
-                            serial: 1
-                            guard:
-                              - name: The third answers
-                                keep: {key: quorum}
-                                delegate_to: h3
-                          tasks:
-                            - keep: {key: a, value: one, mode: guarded}
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1, h2
+              strategy:
+                serial: 1
+                guard:
+                  - name: The third answers
+                    keep: {key: quorum}
+                    delegate_to: h3
+              tasks:
+                - keep: {key: a, value: one, mode: guarded}
+            """);
         assertThat(end.failure().orElseThrow().why())
                 .isEqualTo("the play's guard \"The third answers\" fails: h3 does not answer");
         assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.UNTOUCHED);

@@ -25,17 +25,14 @@ final class HostAliasesTest {
     void aliases_of_a_machine_run_sequentially() throws Exception {
         CyclicBarrier both = new CyclicBarrier(2);
         AtomicBoolean met = new AtomicBoolean();
-        trial.hosts.onMeet =
-                () -> {
-                    try {
-                        int _ = both.await(300, TimeUnit.MILLISECONDS);
-                        met.set(true);
-                    } catch (InterruptedException
-                            | TimeoutException
-                            | BrokenBarrierException alone) {
-                        // Expected.
-                    }
-                };
+        trial.hosts.onMeet = () -> {
+            try {
+                int _ = both.await(300, TimeUnit.MILLISECONDS);
+                met.set(true);
+            } catch (InterruptedException | TimeoutException | BrokenBarrierException alone) {
+                // Expected.
+            }
+        };
         Event.RunEnded end = trial.run(tasks("meets"));
         assertThat(end.failure()).isEmpty();
         assertThat(met).isFalse();
@@ -44,34 +41,29 @@ final class HostAliasesTest {
 
     @Test
     void a_change_is_kept_if_another_alias_needs_it() throws Exception {
-        trial.run(
-                tasks("plain")
-                        + """
-                            - keep: {key: b, value: two, mode: fails}
-                              when: inventory_hostname == "h1"
-                        """);
+        trial.run(tasks("plain") + """
+                - keep: {key: b, value: two, mode: fails}
+                  when: inventory_hostname == "h1"
+            """);
         assertThat(trial.hosts.of("h1")).containsOnlyKeys("a");
     }
 
     @Test
     void an_alias_sees_changes_made_under_another_since_the_plan() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1:h2
-                          tasks:
-                            - keep: {key: a, value: "{{inventory_hostname}}", mode: shown}
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1:h2
+              tasks:
+                - keep: {key: a, value: "{{inventory_hostname}}", mode: shown}
+            """);
         assertThat(end.failure()).isEmpty();
         assertThat(trial.hosts.done()).hasSize(2);
     }
 
     private static String tasks(String mode) {
         return """
-        - hosts: h1:h2
-          tasks:
-            - keep: {key: a, value: one, mode: %s}
-        """
-                .formatted(mode);
+            - hosts: h1:h2
+              tasks:
+                - keep: {key: a, value: one, mode: %s}
+            """.formatted(mode);
     }
 }

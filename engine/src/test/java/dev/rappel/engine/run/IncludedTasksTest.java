@@ -18,44 +18,33 @@ final class IncludedTasksTest {
 
     IncludedTasksTest(@TempDir Path folder) throws IOException {
         this.trial = new Trial(folder);
-        this.tasks =
-                Files.writeString(
-                        folder.resolve("tasks.yml"),
-                        """
-                        - keep: {key: version, value: two}
-                          register: current
-                        - keep: {key: service, value: "restarted for {{wanted}}"}
-                        """);
+        this.tasks = Files.writeString(folder.resolve("tasks.yml"), """
+            - keep: {key: version, value: two}
+              register: current
+            - keep: {key: service, value: "restarted for {{wanted}}"}
+            """);
     }
 
     private void run(String hosts, String word) throws Exception {
         trial.hosts.of("h1").put("version", "one");
         trial.hosts.of("h2").put("version", "two");
-        assertThat(
-                        trial.run(
-                                        """
-                                        - hosts: [%s]
-                                          vars: {wanted: two}
-                                          tasks:
-                                            - keep: {key: version}
-                                              register: current
-                                            - %s: %s
-                                              when: current.text != wanted
-                                            - keep: {key: seen, value: "{{current.text}}"}
-                                        """
-                                                .formatted(hosts, word, tasks))
-                                .failure())
-                .isEmpty();
+        assertThat(trial.run("""
+            - hosts: [%s]
+              vars: {wanted: two}
+              tasks:
+                - keep: {key: version}
+                  register: current
+                - %s: %s
+                  when: current.text != wanted
+                - keep: {key: seen, value: "{{current.text}}"}
+            """.formatted(hosts, word, tasks)).failure()).isEmpty();
     }
 
     @Test
     void an_include_condition_is_evaluated_once() throws Exception {
         run("h1", "include_tasks");
         assertThat(trial.hosts.done())
-                .containsExactly(
-                        "h1 put version=two",
-                        "h1 put service=restarted for two",
-                        "h1 put seen=two");
+                .containsExactly("h1 put version=two", "h1 put service=restarted for two", "h1 put seen=two");
     }
 
     @Test
@@ -79,49 +68,40 @@ final class IncludedTasksTest {
 
     @Test
     void include_variables_override_task_results() throws Exception {
-        assertThat(
-                        trial.run(
-                                        """
-                                        - hosts: h1
-                                          tasks:
-                                            - keep: {key: version}
-                                              register: wanted
-                                            - include_tasks: %s
-                                              vars: {wanted: three}
-                                        """
-                                                .formatted(tasks))
-                                .failure())
-                .isEmpty();
+        assertThat(trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: version}
+                  register: wanted
+                - include_tasks: %s
+                  vars: {wanted: three}
+            """.formatted(tasks)).failure()).isEmpty();
         assertThat(trial.hosts.done()).contains("h1 put service=restarted for three");
     }
 
     @ParameterizedTest
     @CsvSource({"nobody, h1 h2 h3, 0", "blue, h2 h3 h1, 2"})
-    void the_order_is_not_evaluated_where_an_imported_play_is_skipped(
-            String cluster, String order, int changes) throws Exception {
-        Files.writeString(
-                tasks,
-"""
-- hosts: all
-  tasks:
-    - keep: {key: role}
-      register: role
-- hosts: all
-  strategy: {serial: 3, order: role.text, last: role.text == 'leader'}
-  tasks:
-    - keep: {key: a, value: one}
-""");
+    void the_order_is_not_evaluated_where_an_imported_play_is_skipped(String cluster, String order, int changes)
+            throws Exception {
+        Files.writeString(tasks, """
+            - hosts: all
+              tasks:
+                - keep: {key: role}
+                  register: role
+            - hosts: all
+              strategy: {serial: 3, order: role.text, last: role.text == 'leader'}
+              tasks:
+                - keep: {key: a, value: one}
+            """);
         trial.hosts.of("h1").put("role", "leader");
         trial.hosts.of("h2").put("role", "follower");
 
-        assertThat(
-                        trial.run(
-                                        "- import_playbook: %s\n  when: cluster == '%s'\n"
-                                                .formatted(tasks, cluster))
-                                .failure())
+        assertThat(trial.run("- import_playbook: %s\n  when: cluster == '%s'\n".formatted(tasks, cluster))
+                        .failure())
                 .isEmpty();
 
-        assertThat(String.join(" ", trial.all(Event.OrderDecided.class).getFirst().hosts()))
+        assertThat(String.join(
+                        " ", trial.all(Event.OrderDecided.class).getFirst().hosts()))
                 .isEqualTo(order);
         assertThat(trial.hosts.done()).hasSize(changes);
     }

@@ -36,7 +36,10 @@ import java.util.Set;
  * a fault to inject.
  */
 final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State> {
-    record Arguments(String key, Optional<String> value, @DefaultValue("plain") String mode) {}
+    record Arguments(
+            String key,
+            Optional<String> value,
+            @DefaultValue("plain") String mode) {}
 
     record State(Optional<String> value, boolean leads, Optional<String> pid) {}
 
@@ -44,20 +47,13 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
 
     /** A large upload whose file is never read. */
     static final Upload LARGE =
-            new Upload(
-                    new FileContent.Local(Path.of("large"), "5a", 5_000_000),
-                    "/opt/large",
-                    "644",
-                    Optional.empty());
+            new Upload(new FileContent.Local(Path.of("large"), "5a", 5_000_000), "/opt/large", "644", Optional.empty());
 
     private static final Duration SOON = Duration.ofSeconds(5);
 
-    static final ModuleSpec<Arguments> SPEC =
-            ModuleSpec.of("keep", Arguments.class, "A value is kept.", "")
-                    .results(new DeclaredOutput("text", ValueType.Simple.TEXT, "What it is."))
-                    .publishes(
-                            new DeclaredOutput(
-                                    "keep.leads", ValueType.Simple.BOOL, "Whether it leads."));
+    static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("keep", Arguments.class, "A value is kept.", "")
+            .results(new DeclaredOutput("text", ValueType.Simple.TEXT, "What it is."))
+            .publishes(new DeclaredOutput("keep.leads", ValueType.Simple.BOOL, "Whether it leads."));
 
     static final Modules ALL = OnlyModule.of(new KeepModule());
 
@@ -69,14 +65,10 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
     @Override
     public ObservationMethod<State> observe(ModuleCall<Arguments> call) {
         return new ObservationMethod.Direct<>(host ->
-                new State(
-                        read(host, call.args().key()),
-                        read(host, "leader").isPresent(),
-                        read(host, "pid")));
+                new State(read(host, call.args().key()), read(host, "leader").isPresent(), read(host, "pid")));
     }
 
-    private static Optional<String> read(HostAccess host, String key)
-            throws Failure, InterruptedException {
+    private static Optional<String> read(HostAccess host, String key) throws Failure, InterruptedException {
         return host.read(key, 1000).map(b -> new String(b, StandardCharsets.UTF_8));
     }
 
@@ -87,37 +79,28 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
             return new Change.None<>();
         }
         String mode = call.args().mode();
-        Act act =
-                new Act(
-                        switch (mode) {
-                            case "proves" -> Act.Kind.CHECK;
-                            case "waits" -> Act.Kind.ASK;
-                            default -> Act.Kind.CHANGE;
-                        },
-                        call.args().key(),
-                        "→ " + wanted.get(),
-                        mode.equals("shown")
-                                ? Optional.of(
-                                        new Act.Difference(
-                                                new Value.Text(state.value().orElse("")),
-                                                new Value.Text(wanted.get())))
-                                : Optional.empty(),
-                        mode.equals("guarded")
-                                || mode.equals("meets")
-                                || mode.equals("away")
-                                || mode.equals("ousts"),
-                        mode.equals("carries") ? List.of(new Step.Put(LARGE)) : List.of());
-        Disruption.Target unit = new Disruption.Unit("db");
-        act =
+        Act act = new Act(
                 switch (mode) {
-                    case "restarts", "fails_restart" ->
-                            act.declaring(
-                                    List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
-                    case "stops" ->
-                            act.declaring(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
-                    case "starts" -> act.declaring(List.of(new ServiceStart(unit)));
-                    default -> act;
-                };
+                    case "proves" -> Act.Kind.CHECK;
+                    case "waits" -> Act.Kind.ASK;
+                    default -> Act.Kind.CHANGE;
+                },
+                call.args().key(),
+                "→ " + wanted.get(),
+                mode.equals("shown")
+                        ? Optional.of(new Act.Difference(
+                                new Value.Text(state.value().orElse("")), new Value.Text(wanted.get())))
+                        : Optional.empty(),
+                mode.equals("guarded") || mode.equals("meets") || mode.equals("away") || mode.equals("ousts"),
+                mode.equals("carries") ? List.of(new Step.Put(LARGE)) : List.of());
+        Disruption.Target unit = new Disruption.Unit("db");
+        act = switch (mode) {
+            case "restarts", "fails_restart" ->
+                act.declaring(List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
+            case "stops" -> act.declaring(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
+            case "starts" -> act.declaring(List.of(new ServiceStart(unit)));
+            default -> act;
+        };
         boolean leads = state.leads() || call.args().key().equals("leader");
         return new Change.Some<>(List.of(act), new State(wanted, leads, state.pid()), Set.of());
     }
@@ -154,11 +137,10 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
             return ModuleCall.nothing();
         }
         if (mode.equals("asks")) {
-            host.run(
-                    script(
-                            "put",
-                            call.args().key(),
-                            host.ask("What is kept?", Optional.empty()).orElse("")));
+            host.run(script(
+                    "put",
+                    call.args().key(),
+                    host.ask("What is kept?", Optional.empty()).orElse("")));
             return ModuleCall.nothing();
         }
         if (mode.equals("tells")) {
@@ -199,21 +181,13 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
     @Override
     public Undo undo(State before, ModuleCall<Arguments> call, Change.Some<State> change) {
         String key = call.args().key();
-        Step back =
-                new Step.Run(
-                        before.value()
-                                .map(v -> script("put", key, v))
-                                .orElse(script("drop", key, "")));
+        Step back = new Step.Run(before.value().map(v -> script("put", key, v)).orElse(script("drop", key, "")));
         return switch (call.args().mode()) {
             case "forever", "fails_forever", "lost_forever" -> new Undo.Impossible("nobody can");
-            case "then" ->
-                    new Undo.Steps(List.of(back), List.of(new Step.Run(script("again", key, ""))));
+            case "then" -> new Undo.Steps(List.of(back), List.of(new Step.Run(script("again", key, ""))));
             case "stays" -> new Undo.Steps(List.of(new Step.Run(script("tidy", key, ""))));
             case "kept", "fails_kept" ->
-                    new Undo.Steps(
-                            List.of(back),
-                            List.of(),
-                            List.of(new Step.Run(script("tidy", key, ""))));
+                new Undo.Steps(List.of(back), List.of(), List.of(new Step.Run(script("tidy", key, ""))));
             case "fails_stuck" -> new Undo.Steps(List.of(new Step.Run(script("refuse", key, ""))));
             default -> new Undo.Steps(List.of(back));
         };
@@ -244,9 +218,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         for (HostAccess other : host.partitionHosts()) {
             if (read(other, "down").isPresent()) {
                 return new GuardVerdict.Denied(
-                        other.name() + " is down",
-                        "mend it first",
-                        new Value.MapValue(fields("down", other.name())));
+                        other.name() + " is down", "mend it first", new Value.MapValue(fields("down", other.name())));
             }
         }
         if (call.args().mode().equals("ousts") && read(host, "guest").isPresent()) {

@@ -43,9 +43,7 @@ final class MemoryGuard implements ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings) {
         searches.incrementAndGet();
         String cluster = hosts.of(host.name()).get("member");
-        return cluster == null || isDown(host.name())
-                ? List.of()
-                : List.of(new MemoryMember(cluster));
+        return cluster == null || isDown(host.name()) ? List.of() : List.of(new MemoryMember(cluster));
     }
 
     private boolean isDown(String host) {
@@ -61,9 +59,8 @@ final class MemoryGuard implements ServiceGuard {
 
         private List<String> peers(HostAccess host) {
             return Stream.of("h1", "h2", "h3")
-                    .filter(other ->
-                            !other.equals(host.name())
-                                    && cluster.equals(hosts.of(other).get("member")))
+                    .filter(other -> !other.equals(host.name())
+                            && cluster.equals(hosts.of(other).get("member")))
                     .toList();
         }
 
@@ -85,23 +82,15 @@ final class MemoryGuard implements ServiceGuard {
         @Override
         public GuardVerdict canSpare(HostAccess host, Situation situation) {
             calls.add(host.name() + " " + situation.purpose());
-            long down =
-                    peers(host).stream().filter(MemoryGuard.this::isDown).count()
-                            - situation.started().size();
+            long down = peers(host).stream().filter(MemoryGuard.this::isDown).count()
+                    - situation.started().size();
             if (down > 0 || !situation.stopped().isEmpty()) {
                 return new GuardVerdict.Denied(
-                        GuardVerdict.Reason.PEERS_UNHEALTHY,
-                        "no quorum would remain",
-                        "",
-                        ModuleCall.nothing());
+                        GuardVerdict.Reason.PEERS_UNHEALTHY, "no quorum would remain", "", ModuleCall.nothing());
             }
             return isLeader(host)
                     ? new GuardVerdict.Denied(
-                            GuardVerdict.Reason.LEADER,
-                            "it leads",
-                            "",
-                            ModuleCall.nothing(),
-                            Optional.of(TRANSFER))
+                            GuardVerdict.Reason.LEADER, "it leads", "", ModuleCall.nothing(), Optional.of(TRANSFER))
                     : new GuardVerdict.Allowed(ModuleCall.nothing());
         }
 

@@ -119,8 +119,7 @@ final class MemoryHosts implements Hosts {
     }
 
     @Override
-    public synchronized HostAccess to(String host, RunAs rights, Duration connecting)
-            throws Failure {
+    public synchronized HostAccess to(String host, RunAs rights, Duration connecting) throws Failure {
         if (gone.contains(host)) {
             onMiss.accept(connecting);
             throw unreachable(host);
@@ -181,8 +180,7 @@ final class MemoryHosts implements Hosts {
                 whileAsleep.run();
             }
             if (uptime - asked > Long.parseLong(word(script, "rappel_good"))) {
-                return new ScriptResult(
-                        GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.EXPIRED_MESSAGE + "\n");
+                return new ScriptResult(GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.EXPIRED_MESSAGE + "\n");
             }
         }
         if (script.text().startsWith("# ")) {
@@ -238,8 +236,7 @@ final class MemoryHosts implements Hosts {
     }
 
     private static String word(Script script, String name) {
-        return script.environment().getOrDefault(name, new Value.Text(""))
-                        instanceof Value.Scalar scalar
+        return script.environment().getOrDefault(name, new Value.Text("")) instanceof Value.Scalar scalar
                 ? scalar.written()
                 : "";
     }
@@ -250,11 +247,9 @@ final class MemoryHosts implements Hosts {
             Thread.sleep(Duration.ofMinutes(10));
         }
         synchronized (this) {
-            Optional<String> found =
-                    key.startsWith("counter")
-                            ? Optional.of(
-                                    String.valueOf(counters.merge(host + key, 1, Integer::sum)))
-                            : Optional.ofNullable(of(host).get(key));
+            Optional<String> found = key.startsWith("counter")
+                    ? Optional.of(String.valueOf(counters.merge(host + key, 1, Integer::sum)))
+                    : Optional.ofNullable(of(host).get(key));
             return found.map(v -> v.getBytes(StandardCharsets.UTF_8));
         }
     }

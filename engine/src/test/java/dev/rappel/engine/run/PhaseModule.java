@@ -18,9 +18,9 @@ import java.util.Map;
 final class PhaseModule implements Module<PhaseModule.Arguments, String> {
     public record Arguments(String key) {}
 
-    private static final ModuleSpec<Arguments> SPEC =
-            ModuleSpec.of("phase", Arguments.class, "The phase is chosen.", "")
-                    .results(new DeclaredOutput("name", ValueType.Simple.TEXT, "The phase."));
+    private static final ModuleSpec<Arguments> SPEC = ModuleSpec.of(
+                    "phase", Arguments.class, "The phase is chosen.", "")
+            .results(new DeclaredOutput("name", ValueType.Simple.TEXT, "The phase."));
 
     @Override
     public ModuleSpec<Arguments> spec() {
@@ -50,8 +50,7 @@ final class PhaseModule implements Module<PhaseModule.Arguments, String> {
 
     @Override
     public Value.MapValue result(String observed, ModuleCall<Arguments> call) {
-        return new Value.MapValue(
-                new LinkedHashMap<>(
-                        Map.of("name", new Value.Text(call.resumedText("name").orElse(observed)))));
+        return new Value.MapValue(new LinkedHashMap<>(
+                Map.of("name", new Value.Text(call.resumedText("name").orElse(observed)))));
     }
 }

@@ -26,12 +26,11 @@ final class PlanRunnerTest {
         this.trial = new Trial(folder);
     }
 
-    private static final String ONE =
-            """
-            - hosts: all
-              tasks:
-                - keep: {key: a, value: one}
-            """;
+    private static final String ONE = """
+        - hosts: all
+          tasks:
+            - keep: {key: a, value: one}
+        """;
 
     @Test
     void every_host_gets_the_planned_changes_and_a_second_run_changes_nothing() throws Exception {
@@ -65,17 +64,15 @@ final class PlanRunnerTest {
     @Test
     void a_guard_denial_changes_nothing() throws Exception {
         trial.hosts.of("h3").put("down", "yes");
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: all
-                          strategy: {serial: 1}
-                          tasks:
-                            - keep: {key: a, value: one, mode: guarded}
-                              retries: 3
-                              delay: 1s
-                              until: 'true'
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: all
+              strategy: {serial: 1}
+              tasks:
+                - keep: {key: a, value: one, mode: guarded}
+                  retries: 3
+                  delay: 1s
+                  until: 'true'
+            """);
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.REFUSED);
         assertThat(end.failure().orElseThrow().why()).isEqualTo("h3 is down");
         assertThat(trial.hosts.done()).isEmpty();
@@ -89,27 +86,23 @@ final class PlanRunnerTest {
     void content_edited_since_the_plan_is_not_overwritten() throws Exception {
         trial.hosts.of("h1").put("a", "old");
         trial.afterPlan = () -> trial.hosts.of("h1").put("a", "by hand");
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: a, value: new, mode: shown}
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: new, mode: shown}
+            """);
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STALE);
-        assertThat(end.failure().orElseThrow().why())
-                .isEqualTo("a has changed since the plan was made");
+        assertThat(end.failure().orElseThrow().why()).isEqualTo("a has changed since the plan was made");
         assertThat(trial.hosts.of("h1")).containsEntry("a", "by hand");
     }
 
     @Test
     void a_module_can_read_its_arguments_for_another_host() throws Exception {
-        trial.run(
-                """
-                - hosts: h1
-                  tasks:
-                    - keep: {key: a, value: "{{cluster}}", mode: tells}
-                """);
+        trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: "{{cluster}}", mode: tells}
+            """);
         assertThat(trial.all(Event.Progress.class))
                 .extracting(Event.Progress::text)
                 .contains("green");
@@ -119,28 +112,24 @@ final class PlanRunnerTest {
     @Test
     void a_prompt_without_a_terminal_is_refused_up_front() throws Exception {
         trial.answer = Optional.empty();
-        assertThat(
-                        trial.kindOf(
-                                """
-                                - hosts: all
-                                  tasks:
-                                    - keep: {key: a, value: one}
-                                    - keep: {key: b, value: one, mode: waits}
-                                """))
-                .isEqualTo(Failure.Kind.REFUSED);
+        assertThat(trial.kindOf("""
+            - hosts: all
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: {key: b, value: one, mode: waits}
+            """)).isEqualTo(Failure.Kind.REFUSED);
         assertThat(trial.hosts.done()).isEmpty();
     }
 
     @Test
     void a_task_that_runs_once_is_planned_for_the_first_host_of_each_batch() throws Exception {
-        String playbook =
-                """
-                - hosts: all
-                  strategy: {serial: 2}
-                  tasks:
-                    - keep: {key: a, value: one}
-                      run_once: true
-                """;
+        String playbook = """
+            - hosts: all
+              strategy: {serial: 2}
+              tasks:
+                - keep: {key: a, value: one}
+                  run_once: true
+            """;
         assertThat(trial.run(playbook).failure()).isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one", "h3 put a=one");
         assertThat(trial.plans.getLast().changes()).isTrue();
@@ -175,34 +164,29 @@ final class PlanRunnerTest {
     @Test
     void delegate_hosts_are_locked_too() throws Exception {
         trial.hosts.isLocked("h3");
-        assertThat(
-                        trial.kindOf(
-                                """
-                                - hosts: h1
-                                  vars: {other: h3}
-                                  tasks:
-                                    - keep: {key: a, value: one}
-                                    - keep: {key: b, value: one}
-                                      delegate_to: "{{other}}"
-                                """))
-                .isEqualTo(Failure.Kind.LOCKED);
+        assertThat(trial.kindOf("""
+            - hosts: h1
+              vars: {other: h3}
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: {key: b, value: one}
+                  delegate_to: "{{other}}"
+            """)).isEqualTo(Failure.Kind.LOCKED);
         assertThat(trial.hosts.done()).isEmpty();
     }
 
     @Test
     void a_task_is_retried_until_its_condition_is_met() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: counter}
-                              register: seen
-                              until: seen.text == '3'
-                              retries: 5
-                              delay: 2s
-                            - keep: {key: copy, value: "{{seen.text}}"}
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: counter}
+                  register: seen
+                  until: seen.text == '3'
+                  retries: 5
+                  delay: 2s
+                - keep: {key: copy, value: "{{seen.text}}"}
+            """);
         assertThat(end.failure()).isEmpty();
         assertThat(trial.pauses).containsExactly(Duration.ofSeconds(2), Duration.ofSeconds(2));
         assertThat(trial.hosts.of("h1")).containsEntry("copy", "3");
@@ -210,17 +194,15 @@ final class PlanRunnerTest {
 
     @Test
     void an_unmet_condition_fails_after_the_last_attempt() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: counter}
-                              register: seen
-                              until: seen.text == '9'
-                              retries: 2
-                              delay: 1s
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: counter}
+                  register: seen
+                  until: seen.text == '9'
+                  retries: 2
+                  delay: 1s
+            """);
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.FAILED);
         assertThat(end.failure().orElseThrow().what()).contains("seen.text == '9'");
         assertThat(trial.pauses).hasSize(2);
@@ -228,51 +210,45 @@ final class PlanRunnerTest {
 
     @Test
     void a_loop_registers_each_item_and_run_once_shares_its_result() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: all
-                          tasks:
-                            - keep: {key: "{{item}}", value: "of {{item}}"}
-                              loop: [a, b]
-                              run_once: true
-                              register: many
-                            - keep: {key: c, value: "yes"}
-                              when: many.changed && size(many.results) == 2
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: all
+              tasks:
+                - keep: {key: "{{item}}", value: "of {{item}}"}
+                  loop: [a, b]
+                  run_once: true
+                  register: many
+                - keep: {key: c, value: "yes"}
+                  when: many.changed && size(many.results) == 2
+            """);
         assertThat(end.failure()).isEmpty();
-        assertThat(trial.hosts.done().subList(0, 2))
-                .containsExactly("h1 put a=of a", "h1 put b=of b");
+        assertThat(trial.hosts.done().subList(0, 2)).containsExactly("h1 put a=of a", "h1 put b=of b");
         assertThat(trial.hosts.done()).contains("h2 put c=yes", "h3 put c=yes");
     }
 
     @Test
     void a_delegated_task_is_done_on_the_other_host() throws Exception {
-        trial.run(
-                """
-                - hosts: h1
-                  tasks:
-                    - keep: {key: a, value: "for {{inventory_hostname}}"}
-                      delegate_to: h3
-                """);
+        trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: "for {{inventory_hostname}}"}
+                  delegate_to: h3
+            """);
         assertThat(trial.hosts.done()).containsExactly("h3 put a=for h1");
     }
 
     @Test
     void tasks_delegated_to_one_host_are_serialized() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: all
-                          vars: {many: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]}
-                          tasks:
-                            - keep: {key: a, value: "{{inventory_hostname}} {{item}}"}
-                              loop: "{{many}}"
-                              delegate_to: h3
-                            - keep: {key: "{{item}}", value: same}
-                              loop: "{{many}}"
-                              delegate_to: h3
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: all
+              vars: {many: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]}
+              tasks:
+                - keep: {key: a, value: "{{inventory_hostname}} {{item}}"}
+                  loop: "{{many}}"
+                  delegate_to: h3
+                - keep: {key: "{{item}}", value: same}
+                  loop: "{{many}}"
+                  delegate_to: h3
+            """);
         assertThat(end.failure()).isEmpty();
         assertThat(trial.hosts.done()).hasSize(3 * 12 + 12).doesNotHaveDuplicates();
     }
@@ -289,15 +265,13 @@ final class PlanRunnerTest {
 
     @Test
     void the_authors_advice_is_shown_once_after_an_interruption() throws Exception {
-        Event.RunEnded end =
-                interrupted(
-                        """
-                        - hosts: h1
-                          if_stopped: "to go on: run this playbook again"
-                          tasks:
-                            - keep: {key: a, value: one}
-                            - keep: {key: b, value: one}
-                        """);
+        Event.RunEnded end = interrupted("""
+            - hosts: h1
+              if_stopped: "to go on: run this playbook again"
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: {key: b, value: one}
+            """);
         assertThat(end.failure().orElseThrow().help())
                 .endsWith("\nto go on: run this playbook again")
                 .doesNotContain("run it again");
@@ -305,18 +279,15 @@ final class PlanRunnerTest {
 
     @Test
     void a_run_that_is_interrupted_finishes_its_act_and_begins_nothing_more() throws Exception {
-        Event.RunEnded end =
-                interrupted(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: a, value: one}
-                            - keep: {key: b, value: one}
-                        """);
+        Event.RunEnded end = interrupted("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: {key: b, value: one}
+            """);
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.INTERRUPTED);
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
-        assertThat(end.hosts())
-                .containsExactly(new Event.HostSummary("h1", Event.HostStatus.PARTLY, 1, 0, 0));
+        assertThat(end.hosts()).containsExactly(new Event.HostSummary("h1", Event.HostStatus.PARTLY, 1, 0, 0));
         assertThat(end.next())
                 .extracting(NextCommand::purpose)
                 .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN);
@@ -328,51 +299,47 @@ final class PlanRunnerTest {
 
     @Test
     void a_stopped_run_lists_the_tasks_that_a_new_run_would_skip() throws Exception {
-        Event.RunEnded end =
-                interrupted(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: a, value: one}
-                              register: conf
-                            - name: reload
-                              keep: {key: b, value: "{{conf.text}}"}
-                              when: conf.changed
-                            - name: read
-                              keep: {key: c, value: "{{conf.text}}"}
-                              when: conf.text == 'one'
-                        """);
+        Event.RunEnded end = interrupted("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: one}
+                  register: conf
+                - name: reload
+                  keep: {key: b, value: "{{conf.text}}"}
+                  when: conf.changed
+                - name: read
+                  keep: {key: c, value: "{{conf.text}}"}
+                  when: conf.text == 'one'
+            """);
         assertThat(end.failure().orElseThrow().help())
-                .endsWith(
-                        "continue with `rappel resume`: a new run would find nothing changed and skip\n  h1  \"reload\"");
-        assertThat(end.next())
-                .extracting(NextCommand::purpose)
-                .containsExactly(NextCommand.Purpose.RESUME);
+                .endsWith("continue with `rappel resume`: a new run would find nothing changed and skip\n"
+                        + "  h1  \"reload\"");
+        assertThat(end.next()).extracting(NextCommand::purpose).containsExactly(NextCommand.Purpose.RESUME);
     }
 
     @Test
     void resume_runs_the_missed_follow_ups_of_an_earlier_play() throws Exception {
-        String playbook =
-                """
-                - hosts: all
-                  tasks:
-                    - keep: {key: conf, value: one}
-                      register: conf
-                - hosts: all
-                  strategy: {serial: 1}
-                  tasks:
-                    - name: Restart
-                      keep: {key: b, value: "{{conf.text}}"}
-                      when: conf.changed
-                    - keep: {key: c, value: one, mode: fails}
-                      when: inventory_hostname == 'h2'
-                """;
+        String playbook = """
+            - hosts: all
+              tasks:
+                - keep: {key: conf, value: one}
+                  register: conf
+            - hosts: all
+              strategy: {serial: 1}
+              tasks:
+                - name: Restart
+                  keep: {key: b, value: "{{conf.text}}"}
+                  when: conf.changed
+                - keep: {key: c, value: one, mode: fails}
+                  when: inventory_hostname == 'h2'
+            """;
         assertThat(trial.run(playbook).failure().orElseThrow().help())
                 .endsWith("and skip\n  h2  \"Restart\"\n  h3  \"Restart\"");
 
         // Resumed twice, as the first time it fails in the same way.
         for (String mode : List.of("fails", "plain")) {
-            trial.earlier = RecordedRun.read(trial.journal).orElseThrow().missed().changes();
+            trial.earlier =
+                    RecordedRun.read(trial.journal).orElseThrow().missed().changes();
             Files.delete(trial.journal);
             // The mistake is fixed, which moves the tasks down in the file.
             Event.RunEnded _ = trial.run("# " + mode + "\n" + playbook.replace("fails", mode));
@@ -381,49 +348,45 @@ final class PlanRunnerTest {
             assertThat(trial.hosts.of(host)).as(host).containsEntry("b", "one");
         }
         assertThat(trial.hosts.done()).filteredOn("h1 put b=one"::equals).hasSize(1);
-        assertThat(RecordedRun.read(trial.journal).orElseThrow().missed().tasks()).isEmpty();
+        assertThat(RecordedRun.read(trial.journal).orElseThrow().missed().tasks())
+                .isEmpty();
     }
 
     @Test
     void an_unmet_condition_is_reported_with_its_values() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          vars: {wanted: two}
-                          tasks:
-                            - keep: {key: a, value: one}
-                              register: kept
-                              until: kept.text == wanted
-                              retries: 1
-                              delay: 0
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              vars: {wanted: two}
+              tasks:
+                - keep: {key: a, value: one}
+                  register: kept
+                  until: kept.text == wanted
+                  retries: 1
+                  delay: 0
+            """);
         String seen = "kept.text = \"one\", wanted = \"two\"";
         assertThat(end.failure().orElseThrow().why()).isEqualTo("tried 2 times: " + seen);
         assertThat(trial.all(Event.Progress.class))
                 .extracting(Event.Progress::text)
-                .containsExactly(
-                        "attempt 1 of 2: condition not met yet: kept.text == wanted: " + seen);
+                .containsExactly("attempt 1 of 2: condition not met yet: kept.text == wanted: " + seen);
     }
 
     @Test
     void only_changes_in_progress_or_in_rollback_are_unfinished() throws Exception {
         List<List<String>> half = new ArrayList<>();
-        trial.hosts.onPut =
-                (host, key) -> {
-                    half.add(trial.halfDone());
-                    if (key.equals("b")) {
-                        trial.hosts.of(host).put(key, "spoilt");
-                    }
-                };
+        trial.hosts.onPut = (host, key) -> {
+            half.add(trial.halfDone());
+            if (key.equals("b")) {
+                trial.hosts.of(host).put(key, "spoilt");
+            }
+        };
         trial.hosts.onDrop = () -> half.add(trial.halfDone());
-        trial.run(
-                """
-                - hosts: h1
-                  tasks:
-                    - keep: {key: a, value: one}
-                    - keep: {key: b, value: one}
-                """);
+        trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: {key: b, value: one}
+            """);
         String first = "h1  \"keep\": a  → one";
         String second = "h1  \"keep\": b  → one";
         assertThat(half.subList(0, 2)).containsExactly(List.of(first), List.of(second));
@@ -432,30 +395,25 @@ final class PlanRunnerTest {
 
     private Event.RunEnded interruptedWhileWaiting(String task) throws Exception {
         Thread runs = Thread.currentThread();
-        trial.onPause =
-                () -> {
-                    runs.interrupt();
-                    java.util.concurrent.locks.LockSupport.park();
-                };
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: a, value: one}
-                            - keep: %s
-                              retries: 3
-                              delay: 1s
-                        """
-                                .formatted(task));
+        trial.onPause = () -> {
+            runs.interrupt();
+            java.util.concurrent.locks.LockSupport.park();
+        };
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: %s
+                  retries: 3
+                  delay: 1s
+            """.formatted(task));
         assertThat(Thread.interrupted()).isTrue();
         return end;
     }
 
     @Test
     void a_stop_between_retries_keeps_the_failure_of_an_act() throws Exception {
-        Event.RunEnded end =
-                interruptedWhileWaiting("{key: b, value: one, mode: fails}\n      until: 'true'");
+        Event.RunEnded end = interruptedWhileWaiting("{key: b, value: one, mode: fails}\n      until: 'true'");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(end.failure().orElseThrow().what()).isEqualTo("h1: keeping failed");
         assertThat(trial.all(Event.TaskFailed.class)).hasSize(1);
@@ -464,23 +422,19 @@ final class PlanRunnerTest {
 
     @Test
     void stopping_a_polling_task_is_not_a_failure() throws Exception {
-        Event.RunEnded end =
-                interruptedWhileWaiting(
-                        "{key: counter}\n      until: 'false'\n      register: seen");
+        Event.RunEnded end = interruptedWhileWaiting("{key: counter}\n      until: 'false'\n      register: seen");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.INTERRUPTED);
         assertThat(trial.hosts.of("h1")).containsOnlyKeys("a");
     }
 
     @Test
     void a_check_is_retried_after_a_lost_connection() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: a, value: one}
-                            - keep: {key: b, value: one, mode: proves}
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: {key: b, value: one, mode: proves}
+            """);
         assertThat(end.failure()).isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one", "h1 put b=one");
     }
@@ -494,54 +448,43 @@ final class PlanRunnerTest {
         assertThat(events)
                 .filteredOn(event -> RecordedRunTest.isAbout(event, "h1"))
                 .extracting(event -> event.getClass().getSimpleName())
-                .containsExactly(
-                        "TaskStarted",
-                        "ChangeStarted",
-                        "ActStarted",
-                        "ActEnded",
-                        "ResultKnown",
-                        "TaskEnded");
+                .containsExactly("TaskStarted", "ChangeStarted", "ActStarted", "ActEnded", "ResultKnown", "TaskEnded");
         String text = Files.readString(trial.journal);
         Files.writeString(trial.journal, text.substring(0, text.length() - 10));
-        assertThat(JournalReader.read(trial.journal))
-                .isEqualTo(events.subList(0, events.size() - 1));
+        assertThat(JournalReader.read(trial.journal)).isEqualTo(events.subList(0, events.size() - 1));
     }
 
     /** Makes a change of {@code a} also change another key on the host. */
     private void moves(String key, String value) {
-        trial.hosts.onPut =
-                (host, put) -> {
-                    if (put.equals("a")) {
-                        trial.hosts.of(host).put(key, value);
-                    }
-                };
+        trial.hosts.onPut = (host, put) -> {
+            if (put.equals("a")) {
+                trial.hosts.of(host).put(key, value);
+            }
+        };
     }
 
     @Test
     void an_observation_after_a_change_is_known_later() throws Exception {
         moves("old", "yes");
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: a, value: one}
-                            - keep: {key: old, mode: looks}
-                              register: need
-                            - keep: {key: b, value: moved}
-                              when: need.text == 'yes'
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: one}
+                - keep: {key: old, mode: looks}
+                  register: need
+                - keep: {key: b, value: moved}
+                  when: need.text == 'yes'
+            """);
         assertThat(end.failure()).isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one", "h1 put b=moved");
     }
 
-    private static final String AFTER =
-            """
-            - hosts: h1
-              tasks:
-                - keep: {key: a, value: one, mode: %s}
-                - keep: {key: b, value: one}
-            """;
+    private static final String AFTER = """
+        - hosts: h1
+          tasks:
+            - keep: {key: a, value: one, mode: %s}
+            - keep: {key: b, value: one}
+        """;
 
     @Test
     void an_unpredictable_change_allows_unplanned_acts() throws Exception {
@@ -561,17 +504,14 @@ final class PlanRunnerTest {
 
     @Test
     void an_iteration_sees_values_set_by_earlier_iterations() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1
-                          tasks:
-                            - keep: {key: any}
-                            - keep: {key: "{{item}}", value: "{{keep.leads}}"}
-                              loop: [first, leader, last]
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: any}
+                - keep: {key: "{{item}}", value: "{{keep.leads}}"}
+                  loop: [first, leader, last]
+            """);
         assertThat(end.failure()).isEmpty();
-        assertThat(trial.hosts.done())
-                .containsExactly("h1 put first=false", "h1 put leader=false", "h1 put last=true");
+        assertThat(trial.hosts.done()).containsExactly("h1 put first=false", "h1 put leader=false", "h1 put last=true");
     }
 }

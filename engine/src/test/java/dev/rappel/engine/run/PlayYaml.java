@@ -17,8 +17,6 @@ final class PlayYaml {
         return "- hosts: all\n"
                 + keywords
                 + "  tasks:\n"
-                + Stream.of(tasks)
-                        .map(task -> "    - {" + task + "}\n")
-                        .collect(Collectors.joining());
+                + Stream.of(tasks).map(task -> "    - {" + task + "}\n").collect(Collectors.joining());
     }
 }

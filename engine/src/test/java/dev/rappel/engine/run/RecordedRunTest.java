@@ -18,19 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reconstructs runs from their journals. */
 final class RecordedRunTest {
-    private static final String ROLL =
-            """
-            - hosts: all
-              strategy: {serial: 1}
-              tasks:
-                - keep: {key: a, value: one}
-                - name: Second
-                  keep:
-                    key: b
-                    value: two
-            """;
+    private static final String ROLL = """
+        - hosts: all
+          strategy: {serial: 1}
+          tasks:
+            - keep: {key: a, value: one}
+            - name: Second
+              keep:
+                key: b
+                value: two
+        """;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final Trial trial;
 
     RecordedRunTest(@TempDir Path folder) {
@@ -96,11 +97,10 @@ final class RecordedRunTest {
         assertThat(run.state())
                 .isInstanceOfSatisfying(
                         RecordedRun.State.Ended.class,
-                        ended ->
-                                assertThat(ended.failure().orElseThrow())
-                                        .usingRecursiveComparison()
-                                        .comparingOnlyFields("kind", "what", "why", "help")
-                                        .isEqualTo(failure));
+                        ended -> assertThat(ended.failure().orElseThrow())
+                                .usingRecursiveComparison()
+                                .comparingOnlyFields("kind", "what", "why", "help")
+                                .isEqualTo(failure));
     }
 
     @Test
@@ -108,20 +108,26 @@ final class RecordedRunTest {
         trial.run(ROLL);
         RecordedRun.State killed = killedAfter("act_started", 1).state();
         assertThat(killed).isInstanceOf(RecordedRun.State.Killed.class);
-        assertThat(with("\"event\":\"journal_broken\",\"why\":\"No space left\"").state())
+        assertThat(with("\"event\":\"journal_broken\",\"why\":\"No space left\"")
+                        .state())
                 .isInstanceOfSatisfying(
                         RecordedRun.State.Ended.class,
-                        ended ->
-                                assertThat(ended.failure().orElseThrow().getMessage())
-                                        .contains("could not write its journal", "No space left"));
+                        ended -> assertThat(ended.failure().orElseThrow().getMessage())
+                                .contains("could not write its journal", "No space left"));
     }
 
     @Test
     void a_kill_while_stopping_is_distinguished_from_a_plain_kill() throws Exception {
         trial.run(ROLL);
-        assertThat(killedAfter("act_started", 1).failure(ZoneOffset.UTC).orElseThrow().why())
+        assertThat(killedAfter("act_started", 1)
+                        .failure(ZoneOffset.UTC)
+                        .orElseThrow()
+                        .why())
                 .startsWith("it was killed");
-        assertThat(with("\"event\":\"stopping\"").failure(ZoneOffset.UTC).orElseThrow().why())
+        assertThat(with("\"event\":\"stopping\"")
+                        .failure(ZoneOffset.UTC)
+                        .orElseThrow()
+                        .why())
                 .startsWith("it was killed while stopping");
     }
 
@@ -130,12 +136,10 @@ final class RecordedRunTest {
         trial.run(ROLL);
         RecordedRun early = killedAfter("run_started", 1);
         assertThat(early.state()).isInstanceOf(RecordedRun.State.Killed.class);
-        assertThat(standings(early))
-                .containsExactly(HostStatus.UNTOUCHED, HostStatus.UNTOUCHED, HostStatus.UNTOUCHED);
+        assertThat(standings(early)).containsExactly(HostStatus.UNTOUCHED, HostStatus.UNTOUCHED, HostStatus.UNTOUCHED);
 
         RecordedRun second = killedAfter("act_started", 4);
-        assertThat(standings(second))
-                .containsExactly(HostStatus.DONE, HostStatus.PARTLY, HostStatus.UNTOUCHED);
+        assertThat(standings(second)).containsExactly(HostStatus.DONE, HostStatus.PARTLY, HostStatus.UNTOUCHED);
         assertThat(second.unfinished()).containsExactly("h2  \"Second\": b  → two");
 
         assertThat(killedAfter("task_ended", 4).unfinished()).isEmpty();
@@ -143,38 +147,36 @@ final class RecordedRunTest {
 
     @Test
     void a_killed_run_lists_its_missed_follow_ups() throws Exception {
-        trial.run(
-                """
-                - hosts: h1, h2
-                  strategy: {serial: 1}
-                  tasks:
-                    - keep: {key: a, value: one}
-                      register: conf
-                    - name: Reload
-                      keep: {key: b, value: two}
-                      when: conf.changed
-                """);
+        trial.run("""
+            - hosts: h1, h2
+              strategy: {serial: 1}
+              tasks:
+                - keep: {key: a, value: one}
+                  register: conf
+                - name: Reload
+                  keep: {key: b, value: two}
+                  when: conf.changed
+            """);
         assertThat(killedAfter("task_ended", 3).missed().tasks()).containsExactly("h2  \"Reload\"");
         assertThat(killedAfter("task_ended", 2).missed().tasks()).isEmpty();
     }
 
     @Test
     void a_loop_is_complete_after_its_last_iteration() throws Exception {
-        trial.run(
-                """
-                - hosts: h1
-                  vars: {both: [b, c], none: []}
-                  tasks:
-                    - keep: {key: a, value: one}
-                      register: conf
-                    - name: Reload
-                      keep: {key: "{{item}}", value: two}
-                      loop: "{{both}}"
-                      when: conf.changed
-                    - keep: {key: "{{item}}", value: two}
-                      loop: "{{none}}"
-                      when: conf.changed
-                """);
+        trial.run("""
+            - hosts: h1
+              vars: {both: [b, c], none: []}
+              tasks:
+                - keep: {key: a, value: one}
+                  register: conf
+                - name: Reload
+                  keep: {key: "{{item}}", value: two}
+                  loop: "{{both}}"
+                  when: conf.changed
+                - keep: {key: "{{item}}", value: two}
+                  loop: "{{none}}"
+                  when: conf.changed
+            """);
         assertThat(killedAfter("task_ended", 2).missed().tasks()).containsExactly("h1  \"Reload\"");
         assertThat(killedAfter("task_ended", 3).missed().tasks()).isEmpty();
     }

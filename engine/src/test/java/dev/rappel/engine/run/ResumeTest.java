@@ -25,7 +25,9 @@ final class ResumeTest {
     private static final String FAILS_ON_H2 =
             "keep: {key: check, value: ok, mode: fails_forever}, when: inventory_hostname == 'h2'";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Trial trial;
 
     @BeforeEach
@@ -45,11 +47,9 @@ final class ResumeTest {
     /** Cuts the journal after the first event of this name, as if the run had been killed there. */
     private void killedAfter(String event) throws IOException {
         List<String> lines = Files.readAllLines(trial.journal);
-        int end =
-                (int)
-                        lines.stream()
-                                .takeWhile(line -> !line.contains("\"event\":\"" + event + "\""))
-                                .count();
+        int end = (int) lines.stream()
+                .takeWhile(line -> !line.contains("\"event\":\"" + event + "\""))
+                .count();
         Files.write(trial.journal, lines.subList(0, end + 1));
     }
 
@@ -90,7 +90,8 @@ final class ResumeTest {
     @Test
     void what_followed_a_change_that_was_rolled_back_is_done_again() throws Exception {
         String config = "keep: {key: conf, value: new}";
-        assertThat(trial.run(roll(COMMAND, config, RESTART, FAILS_ON_H2)).failure()).isPresent();
+        assertThat(trial.run(roll(COMMAND, config, RESTART, FAILS_ON_H2)).failure())
+                .isPresent();
         resume(roll(COMMAND, config, RESTART));
         assertThat(times("h1 put restarted=done")).isEqualTo(1);
         assertThat(times("h2 put restarted=done")).isEqualTo(2);
@@ -98,8 +99,7 @@ final class ResumeTest {
     }
 
     @Test
-    void a_command_is_recognized_after_the_playbook_was_edited_unless_its_arguments_changed()
-            throws Exception {
+    void a_command_is_recognized_after_the_playbook_was_edited_unless_its_arguments_changed() throws Exception {
         assertThat(trial.run(roll(COMMAND, FAILS_ON_H2)).failure()).isPresent();
         resume(roll("keep: {key: fix, value: one}", COMMAND, FAILS_ON_H2.replace("ok", "still")));
         assertThat(times("h1 put ran=done")).isEqualTo(1);
@@ -109,18 +109,16 @@ final class ResumeTest {
 
     @Test
     void a_restart_is_repeated_if_the_host_is_modified_before_it_again() throws Exception {
-        assertThat(trial.run(roll("action: {key: conf, value: one}", RESTART)).failure()).isEmpty();
+        assertThat(trial.run(roll("action: {key: conf, value: one}", RESTART)).failure())
+                .isEmpty();
         resume(roll("action: {key: conf, value: two}", RESTART));
         assertThat(times("h1 put restarted=done")).isEqualTo(2);
     }
 
     @Test
     void a_stop_that_a_later_task_reversed_is_not_repeated() throws Exception {
-        String playbook =
-                roll(
-                        "action: {key: unit, value: down, kind: stop}",
-                        COMMAND,
-                        "action: {key: unit, value: up, kind: start}");
+        String playbook = roll(
+                "action: {key: unit, value: down, kind: stop}", COMMAND, "action: {key: unit, value: up, kind: start}");
         trial.putEverywhere("unit", "up");
         assertThat(trial.run(playbook).failure()).isEmpty();
         killedAfter("host_done");
@@ -133,9 +131,7 @@ final class ResumeTest {
     @Test
     void a_journal_without_receipts_is_resumed_from_its_results() throws Exception {
         assertThat(trial.run(roll(COMMAND, FAILS_ON_H2)).failure()).isPresent();
-        Files.writeString(
-                trial.journal,
-                Files.readString(trial.journal).replace("\"arguments\":", "\"ignored\":"));
+        Files.writeString(trial.journal, Files.readString(trial.journal).replace("\"arguments\":", "\"ignored\":"));
         resume(roll(COMMAND));
         assertThat(times("h1 put ran=done")).isEqualTo(1);
         assertThat(times("h3 put ran=done")).isEqualTo(1);
@@ -143,8 +139,7 @@ final class ResumeTest {
 
     @Test
     void a_secret_result_is_not_journalled_and_so_is_produced_again() throws Exception {
-        String playbook =
-                play("  secrets: [ran]\n", COMMAND, "keep: {key: copy, value: '{{ran.output}}'}");
+        String playbook = play("  secrets: [ran]\n", COMMAND, "keep: {key: copy, value: '{{ran.output}}'}");
         assertThat(trial.run(playbook).failure()).isEmpty();
         assertThat(Files.readString(trial.journal)).doesNotContain("output-of-");
         resume(playbook);
@@ -154,14 +149,9 @@ final class ResumeTest {
 
     @Test
     void a_run_resumes_in_its_phase_although_the_hosts_look_like_the_next_one() throws Exception {
-        trial.modules =
-                Modules.from(
-                        List.of(
-                                new OnlyModule(new KeepModule()),
-                                new OnlyModule(new PhaseModule())));
-        String playbook =
-                play("", "phase: {key: trusted}, run_once: true, register: chosen")
-                        + roll("keep: {key: trusted, value: '{{chosen.name}}'}");
+        trial.modules = Modules.from(List.of(new OnlyModule(new KeepModule()), new OnlyModule(new PhaseModule())));
+        String playbook = play("", "phase: {key: trusted}, run_once: true, register: chosen")
+                + roll("keep: {key: trusted, value: '{{chosen.name}}'}");
         assertThat(trial.run(playbook).failure()).isEmpty();
         killedAfter("act_ended");
         trial.hosts.of("h3").remove("trusted");

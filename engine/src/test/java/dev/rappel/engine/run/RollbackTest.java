@@ -34,8 +34,7 @@ final class RollbackTest {
         Event.RunEnded end = trial.run(tasks("plain", "then", "plain", "fails"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(trial.hosts.done().subList(4, 9))
-                .containsExactly(
-                        "h1 drop d", "h1 drop c", "h1 drop b", "h1 put a=old", "h1 again b");
+                .containsExactly("h1 drop d", "h1 drop c", "h1 drop b", "h1 put a=old", "h1 again b");
         assertThat(trial.hosts.of("h1")).containsOnlyKeys("a").containsEntry("a", "old");
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PUT_BACK);
     }
@@ -81,9 +80,7 @@ final class RollbackTest {
     @Test
     void backups_are_removed_when_a_later_play_fails() throws Exception {
         trial.run(tasks("kept") + tasks("plain", "plain", "fails_kept"));
-        assertThat(trial.hosts.done())
-                .filteredOn(d -> d.contains("tidy"))
-                .containsExactly("h1 tidy a");
+        assertThat(trial.hosts.done()).filteredOn(d -> d.contains("tidy")).containsExactly("h1 tidy a");
     }
 
     @Test
@@ -97,8 +94,7 @@ final class RollbackTest {
         trial.hosts.of("h1").put("full", "yes");
         Event.RunEnded end = trial.run(tasks("kept"));
         assertThat(end.failure()).isEmpty();
-        assertThat(trial.all(Event.Message.class).getFirst().text())
-                .endsWith("rollback backups: no way");
+        assertThat(trial.all(Event.Message.class).getFirst().text()).endsWith("rollback backups: no way");
     }
 
     @Test
@@ -143,8 +139,7 @@ final class RollbackTest {
         assertThat(failure.help())
                 .as("there is nothing to look for where all was taken back")
                 .isEqualTo("once that is fixed, run it again: it continues with this host");
-        assertThat(trial.hosts.done())
-                .containsExactly("h1 put a=new", "h1 end what runs", "h1 drop b", "h1 drop a");
+        assertThat(trial.hosts.done()).containsExactly("h1 put a=new", "h1 end what runs", "h1 drop b", "h1 drop a");
         assertThat(trial.hosts.of("h1")).isEmpty();
     }
 
@@ -152,11 +147,9 @@ final class RollbackTest {
     void an_interrupted_irreversible_change_counts_as_failed() throws Exception {
         Event.RunEnded end = trial.run(tasks("plain", "lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
-        assertThat(end.failure().orElseThrow().help())
-                .startsWith("check what keep may have left on h1; ");
+        assertThat(end.failure().orElseThrow().help()).startsWith("check what keep may have left on h1; ");
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PUT_BACK);
-        assertThat(trial.hosts.done())
-                .containsExactly("h1 put a=new", "h1 end what runs", "h1 drop a");
+        assertThat(trial.hosts.done()).containsExactly("h1 put a=new", "h1 end what runs", "h1 drop a");
     }
 
     @Test
@@ -173,37 +166,31 @@ final class RollbackTest {
     }
 
     @Test
-    void
-            a_host_that_stays_away_in_the_middle_of_a_task_is_unreachable_with_all_that_was_begun_on_it()
-                    throws Exception {
+    void a_host_that_stays_away_in_the_middle_of_a_task_is_unreachable_with_all_that_was_begun_on_it()
+            throws Exception {
         trial.hosts.losesForGood();
         Event.RunEnded end = trial.run(tasks("plain", "lost"));
         Failure failure = end.failure().orElseThrow();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-        assertThat(failure.what())
-                .contains("lost the connection to h1 during", "still unreachable");
+        assertThat(failure.what()).contains("lost the connection to h1 during", "still unreachable");
         assertThat(failure.help())
                 .contains("once h1 is reachable again")
                 .contains("a  → new")
                 .contains("b  → new (may be partially applied or still running)");
-        assertThat(end.next())
-                .extracting(NextCommand::purpose)
-                .contains(NextCommand.Purpose.RESUME);
+        assertThat(end.next()).extracting(NextCommand::purpose).contains(NextCommand.Purpose.RESUME);
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.UNREACHABLE);
     }
 
     @Test
     void a_temporarily_unreachable_host_is_awaited_and_rolled_back() throws Exception {
         trial.hosts.losesForGood();
-        trial.onPause =
-                () -> {
-                    if (trial.pauses.size() == 5) {
-                        trial.hosts.isBack("h1");
-                    }
-                };
+        trial.onPause = () -> {
+            if (trial.pauses.size() == 5) {
+                trial.hosts.isBack("h1");
+            }
+        };
         assertThat(trial.kindOf(tasks("plain", "lost"))).isEqualTo(Failure.Kind.PUT_BACK);
-        assertThat(trial.all(Event.Progress.class).getFirst().text())
-                .isEqualTo("h1 does not answer; retrying for 1m");
+        assertThat(trial.all(Event.Progress.class).getFirst().text()).isEqualTo("h1 does not answer; retrying for 1m");
         assertThat(trial.hosts.of("h1")).isEmpty();
     }
 
@@ -212,8 +199,7 @@ final class RollbackTest {
         trial.hosts.losesForGood();
         trial.onPause = () -> trial.jump = Duration.ofHours(1);
         trial.run(tasks("plain", "lost"));
-        assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus))
-                .isEqualTo(Trial.RECONNECT);
+        assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus)).isEqualTo(Trial.RECONNECT);
         assertThat(trial.all(Event.RunEnded.class).getFirst().took()).isEqualTo(Trial.RECONNECT);
     }
 
@@ -221,8 +207,7 @@ final class RollbackTest {
     void the_reconnect_timeout_applies_once_and_not_per_step() throws Exception {
         trial.hosts.losesForGood();
         trial.run(tasks("plain", "lost"));
-        assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus))
-                .isEqualTo(Trial.RECONNECT);
+        assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus)).isEqualTo(Trial.RECONNECT);
     }
 
     @Test
@@ -238,32 +223,28 @@ final class RollbackTest {
 
     @Test
     void started_changes_are_listed_if_the_host_is_lost_during_rollback() throws Exception {
-        trial.hosts.onPut =
-                (host, key) -> {
-                    if (key.equals("b")) {
-                        trial.hosts.isGone(host);
-                    }
-                };
+        trial.hosts.onPut = (host, key) -> {
+            if (key.equals("b")) {
+                trial.hosts.isGone(host);
+            }
+        };
         Event.RunEnded end = trial.run(tasks("plain", "fails"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
-        assertThat(end.failure().orElseThrow().help())
-                .contains("once h1 is reachable again", "a  → new", "b  → new");
+        assertThat(end.failure().orElseThrow().help()).contains("once h1 is reachable again", "a  → new", "b  → new");
     }
 
     @Test
     void an_unwritable_journal_does_not_prevent_the_rollback() throws Exception {
-        trial.hosts.onPut =
-                (_, key) -> {
-                    if (key.equals("b")) {
-                        trial.closesJournal.run();
-                    }
-                };
+        trial.hosts.onPut = (_, key) -> {
+            if (key.equals("b")) {
+                trial.closesJournal.run();
+            }
+        };
         Event.RunEnded end = trial.run(tasks("plain", "plain", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(end.failure().orElseThrow().what()).contains("cannot write the journal");
         assertThat(trial.hosts.of("h1")).isEmpty();
-        assertThat(trial.all(Event.Message.class).getFirst().text())
-                .contains("this rollback is not in the journal");
+        assertThat(trial.all(Event.Message.class).getFirst().text()).contains("this rollback is not in the journal");
     }
 
     @Test
@@ -286,8 +267,7 @@ final class RollbackTest {
     @Test
     void services_restart_even_if_verification_fails() throws Exception {
         Event.RunEnded end = trial.run(tasks("then", "stays", "fails"));
-        assertThat(trial.hosts.done())
-                .endsWith("h1 drop c", "h1 tidy b", "h1 drop a", "h1 again a");
+        assertThat(trial.hosts.done()).endsWith("h1 drop c", "h1 tidy b", "h1 drop a", "h1 again a");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(end.failure().orElseThrow().why())
                 .contains("\"keep\" was rolled back, but the host differs from its previous state")
@@ -300,13 +280,11 @@ final class RollbackTest {
         trial.hosts.of("h1").put("broken", "yes");
         Event.RunEnded end = trial.run(tasks("then", "then", "fails"));
         assertThat(trial.hosts.done()).endsWith("h1 again b", "h1 again a");
-        assertThat(end.failure().orElseThrow().evidence())
-                .contains("a does not stay up", "b does not stay up");
+        assertThat(end.failure().orElseThrow().evidence()).contains("a does not stay up", "b does not stay up");
         assertThat(end.failure().orElseThrow().why())
                 .contains("b does not stay up")
                 .doesNotContain("a script ended with status");
-        assertThat(end.failure().orElseThrow().help())
-                .isEqualTo("check h1 manually; tell it otherwise");
+        assertThat(end.failure().orElseThrow().help()).isEqualTo("check h1 manually; tell it otherwise");
     }
 
     @Test
@@ -318,13 +296,12 @@ final class RollbackTest {
                 .contains("were not restarted");
     }
 
-    private static final String NEVER =
-            """
-                  until: kept.text == 'never'
-                  register: kept
-                  retries: 3
-                  delay: 1s
-            """;
+    private static final String NEVER = """
+              until: kept.text == 'never'
+              register: kept
+              retries: 3
+              delay: 1s
+        """;
 
     @Test
     void a_kept_change_is_reported_when_a_later_observation_fails() throws Exception {
@@ -350,22 +327,19 @@ final class RollbackTest {
 
     @Test
     void an_unreachable_delegate_does_not_mark_the_host_as_lost() throws Exception {
-        trial.hosts.onPut =
-                (host, _) -> {
-                    if (host.equals("h1")) {
-                        trial.hosts.isGone("h3");
-                    }
-                };
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1:h2
-                          strategy: {serial: 1}
-                          tasks:
-                            - keep: {key: "drained-{{inventory_hostname}}", value: "yes"}
-                              delegate_to: h3
-                            - keep: {key: a, value: one}
-                        """);
+        trial.hosts.onPut = (host, _) -> {
+            if (host.equals("h1")) {
+                trial.hosts.isGone("h3");
+            }
+        };
+        Event.RunEnded end = trial.run("""
+            - hosts: h1:h2
+              strategy: {serial: 1}
+              tasks:
+                - keep: {key: "drained-{{inventory_hostname}}", value: "yes"}
+                  delegate_to: h3
+                - keep: {key: a, value: one}
+            """);
         assertThat(end.failure().orElseThrow().what()).isEqualTo("h2: h3 does not answer");
         assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.UNTOUCHED);
     }

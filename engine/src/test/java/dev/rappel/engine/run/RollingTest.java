@@ -24,31 +24,31 @@ final class RollingTest {
 
     private static String roll(String strategy, String mode) {
         return """
-        - hosts: all
-          strategy: {%s}
-          tasks:
-            - keep: {key: a, value: one, mode: %s}
-        """
-                .formatted(strategy, mode);
+            - hosts: all
+              strategy: {%s}
+              tasks:
+                - keep: {key: a, value: one, mode: %s}
+            """.formatted(strategy, mode);
     }
 
     private List<List<String>> batches() {
-        return trial.all(Event.BatchStarted.class).stream().map(Event.BatchStarted::hosts).toList();
+        return trial.all(Event.BatchStarted.class).stream()
+                .map(Event.BatchStarted::hosts)
+                .toList();
     }
 
     @Test
     void the_leader_goes_last_even_if_leadership_moves() throws Exception {
         trial.hosts.of("h1").put("leader", "yes");
-        trial.hosts.onPut =
-                (host, _) -> {
-                    if (host.equals("h2")) {
-                        trial.hosts.of("h1").remove("leader");
-                        trial.hosts.of("h3").put("leader", "yes");
-                    }
-                };
-        assertThat(trial.run(roll("serial: 1, last: keep.leads", "plain")).failure()).isEmpty();
-        assertThat(trial.hosts.done())
-                .containsExactly("h2 put a=one", "h1 put a=one", "h3 put a=one");
+        trial.hosts.onPut = (host, _) -> {
+            if (host.equals("h2")) {
+                trial.hosts.of("h1").remove("leader");
+                trial.hosts.of("h3").put("leader", "yes");
+            }
+        };
+        assertThat(trial.run(roll("serial: 1, last: keep.leads", "plain")).failure())
+                .isEmpty();
+        assertThat(trial.hosts.done()).containsExactly("h2 put a=one", "h1 put a=one", "h3 put a=one");
         assertThat(trial.all(Event.OrderDecided.class).stream().map(Event.OrderDecided::last))
                 .containsExactly(List.of("h1"), List.of("h3"), List.of("h3"));
     }
@@ -82,31 +82,27 @@ final class RollingTest {
 
     @Test
     void early_uploads_are_removed_from_hosts_that_are_never_reached() throws Exception {
-        trial.hosts.onPut =
-                (host, _) -> {
-                    throw new IllegalStateException(host + " is told to fail");
-                };
+        trial.hosts.onPut = (host, _) -> {
+            throw new IllegalStateException(host + " is told to fail");
+        };
         assertThat(trial.run(roll("serial: 1", "carries")).failure()).isPresent();
-        assertThat(doneOn("h2"))
-                .doesNotContain("put a=one")
-                .endsWith("# Takes away files that were sent early");
+        assertThat(doneOn("h2")).doesNotContain("put a=one").endsWith("# Takes away files that were sent early");
         assertThat(doneOn("h3")).isEmpty();
     }
 
     @Test
     void an_order_by_values_is_kept() throws Exception {
         trial.run(roll("serial: 1, order: \"inventory_hostname == 'h1'\"", "plain"));
-        assertThat(trial.hosts.done())
-                .containsExactly("h2 put a=one", "h3 put a=one", "h1 put a=one");
+        assertThat(trial.hosts.done()).containsExactly("h2 put a=one", "h3 put a=one", "h1 put a=one");
     }
 
     @Test
     void partitions_roll_independently() throws Exception {
-        assertThat(trial.run(roll("serial: 1, partition: cluster, parallel: 2", "plain")).failure())
+        assertThat(trial.run(roll("serial: 1, partition: cluster, parallel: 2", "plain"))
+                        .failure())
                 .isEmpty();
         assertThat(trial.all(Event.OrderDecided.class).stream().map(Event.OrderDecided::part))
-                .containsExactlyInAnyOrder(
-                        Optional.of("blue"), Optional.of("blue"), Optional.of("green"));
+                .containsExactlyInAnyOrder(Optional.of("blue"), Optional.of("blue"), Optional.of("green"));
         assertThat(trial.hosts.done().indexOf("h1 put a=one"))
                 .isLessThan(trial.hosts.done().indexOf("h2 put a=one"));
     }
@@ -120,12 +116,11 @@ final class RollingTest {
 
     @Test
     void later_batches_never_start_after_a_failure_and_earlier_ones_stay() throws Exception {
-        trial.hosts.onPut =
-                (host, key) -> {
-                    if (host.equals("h2") && key.equals("a")) {
-                        trial.hosts.of("h2").put("a", "spoilt");
-                    }
-                };
+        trial.hosts.onPut = (host, key) -> {
+            if (host.equals("h2") && key.equals("a")) {
+                trial.hosts.of("h2").put("a", "spoilt");
+            }
+        };
         Event.RunEnded end = trial.run(roll("serial: 1", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.DONE);
@@ -140,8 +135,7 @@ final class RollingTest {
     void changed_batches_are_soaked_and_the_next_is_confirmed() throws Exception {
         trial.answer = Optional.of("y");
         trial.run(roll("serial: 1, soak: 1m, confirm: yes", "plain"));
-        assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus))
-                .isEqualTo(Duration.ofMinutes(3));
+        assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus)).isEqualTo(Duration.ofMinutes(3));
         assertThat(trial.hosts.done()).hasSize(3);
         trial.pauses.clear();
         Files.delete(trial.journal);
@@ -154,8 +148,7 @@ final class RollingTest {
         trial.answer = Optional.of("one");
         assertThat(trial.run(roll("serial: 2", "asks")).failure()).isEmpty();
         assertThat(trial.questions).containsExactly("What is kept?", "What is kept?");
-        assertThat(trial.hosts.done())
-                .containsExactlyInAnyOrder("h1 put a=one", "h2 put a=one", "h3 put a=one");
+        assertThat(trial.hosts.done()).containsExactlyInAnyOrder("h1 put a=one", "h2 put a=one", "h3 put a=one");
     }
 
     @Test
@@ -169,48 +162,42 @@ final class RollingTest {
     @Test
     void another_task_or_a_retry_prompts_again() throws Exception {
         trial.answer = Optional.of("two");
-        trial.run(
-                """
-                - hosts: all
-                  tasks:
-                    - keep: {key: a, value: two, mode: asks}
-                    - keep: {key: b, value: one, mode: asks}
-                      until: "false"
-                      retries: 1
-                      delay: 1
-                """);
+        trial.run("""
+            - hosts: all
+              tasks:
+                - keep: {key: a, value: two, mode: asks}
+                - keep: {key: b, value: one, mode: asks}
+                  until: "false"
+                  retries: 1
+                  delay: 1
+            """);
         assertThat(trial.questions).hasSize(3);
     }
 
     @Test
     void an_answer_that_is_not_yes_ends_the_run_at_a_safe_point() throws Exception {
         trial.answer = Optional.of("no");
-        assertThat(trial.kindOf(roll("serial: 1, confirm: yes", "plain")))
-                .isEqualTo(Failure.Kind.INTERRUPTED);
+        assertThat(trial.kindOf(roll("serial: 1, confirm: yes", "plain"))).isEqualTo(Failure.Kind.INTERRUPTED);
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
     }
 
     @Test
     void a_play_with_confirm_is_refused_without_a_terminal() throws Exception {
-        assertThat(trial.kindOf(roll("serial: 1, confirm: yes", "plain")))
-                .isEqualTo(Failure.Kind.REFUSED);
+        assertThat(trial.kindOf(roll("serial: 1, confirm: yes", "plain"))).isEqualTo(Failure.Kind.REFUSED);
         assertThat(trial.hosts.done()).isEmpty();
     }
 
     @Test
     void a_host_lost_during_the_soak_stops_the_roll() throws Exception {
-        trial.onPause =
-                () -> {
-                    if (trial.pauses.size() == 3) {
-                        trial.hosts.isGone("h1");
-                    }
-                };
+        trial.onPause = () -> {
+            if (trial.pauses.size() == 3) {
+                trial.hosts.isGone("h1");
+            }
+        };
         Event.RunEnded end = trial.run(roll("serial: 1, soak: 1m", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
         assertThat(end.failure().orElseThrow().what()).contains("h1 was changed successfully");
-        assertThat(end.next())
-                .extracting(NextCommand::purpose)
-                .contains(NextCommand.Purpose.RESUME);
+        assertThat(end.next()).extracting(NextCommand::purpose).contains(NextCommand.Purpose.RESUME);
         assertThat(trial.pauses).hasSize(3);
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.UNREACHABLE);
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
@@ -238,39 +225,33 @@ final class RollingTest {
     @Test
     void a_soak_can_be_interrupted() throws Exception {
         Thread runs = Thread.currentThread();
-        trial.onPause =
-                () -> {
-                    runs.interrupt();
-                    java.util.concurrent.locks.LockSupport.park();
-                };
-        assertThat(trial.kindOf(roll("serial: 1, soak: 1m", "plain")))
-                .isEqualTo(Failure.Kind.INTERRUPTED);
+        trial.onPause = () -> {
+            runs.interrupt();
+            java.util.concurrent.locks.LockSupport.park();
+        };
+        assertThat(trial.kindOf(roll("serial: 1, soak: 1m", "plain"))).isEqualTo(Failure.Kind.INTERRUPTED);
         assertThat(Thread.interrupted()).isTrue();
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
     }
 
     @Test
     void the_order_never_uses_a_stale_result() throws Exception {
-        trial.hosts.onPut =
-                (host, key) -> {
-                    if (key.equals("b")) {
-                        trial.hosts.of("h3").put("role", "moved");
-                    }
-                };
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: all
-                          tasks:
-                            - keep: {key: role, value: known}
-                              register: role
-                        - hosts: all
-                          strategy: {serial: 1, last: role.text == 'leader'}
-                          tasks:
-                            - keep: {key: b, value: one}
-                        """);
-        assertThat(end.failure().orElseThrow().what())
-                .contains("h3: cannot evaluate the order of hosts");
+        trial.hosts.onPut = (host, key) -> {
+            if (key.equals("b")) {
+                trial.hosts.of("h3").put("role", "moved");
+            }
+        };
+        Event.RunEnded end = trial.run("""
+            - hosts: all
+              tasks:
+                - keep: {key: role, value: known}
+                  register: role
+            - hosts: all
+              strategy: {serial: 1, last: role.text == 'leader'}
+              tasks:
+                - keep: {key: b, value: one}
+            """);
+        assertThat(end.failure().orElseThrow().what()).contains("h3: cannot evaluate the order of hosts");
         assertThat(end.failure().orElseThrow().help()).contains("read_only: true");
         assertThat(trial.hosts.done()).endsWith("h1 put b=one");
     }

@@ -49,47 +49,31 @@ final class ServiceGuardTest {
 
         assertThat(guard.calls)
                 .containsExactly(
-                        "h2 ACT",
-                        "h2 back",
-                        "h3 ACT",
-                        "h3 back",
-                        "h1 ACT",
-                        "h1 transfer",
-                        "h1 ACT",
-                        "h1 back");
+                        "h2 ACT", "h2 back", "h3 ACT", "h3 back", "h1 ACT", "h1 transfer", "h1 ACT", "h1 back");
         assertThat(plan().clusters())
-                .containsExactly(
-                        new GuardedCluster(
-                                "db",
-                                Optional.of("a"),
-                                List.of("h2", "h3", "h1"),
-                                Optional.of("h1"),
-                                List.of()));
+                .containsExactly(new GuardedCluster(
+                        "db", Optional.of("a"), List.of("h2", "h3", "h1"), Optional.of("h1"), List.of()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "  serial: 1\n"})
     void the_order_follows_a_leader_that_moves(String strategy) throws Exception {
-        trial.hosts.onPut =
-                (host, _) -> {
-                    if (host.equals("h2")) {
-                        trial.hosts.of("h1").remove("leader");
-                        trial.hosts.of("h3").put("leader", "yes");
-                    }
-                };
+        trial.hosts.onPut = (host, _) -> {
+            if (host.equals("h2")) {
+                trial.hosts.of("h1").remove("leader");
+                trial.hosts.of("h3").put("leader", "yes");
+            }
+        };
 
         assertThat(trial.run(play(strategy, RESTART)).failure()).isEmpty();
 
-        assertThat(trial.hosts.done())
-                .containsExactly("h2 put pid=new", "h1 put pid=new", "h3 put pid=new");
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h1 put pid=new", "h3 put pid=new");
     }
 
     @Test
     void the_leader_goes_last_when_the_restart_is_known_later() throws Exception {
         String later =
-                "  - keep: {key: conf, mode: looks}\n    register: seen\n"
-                        + RESTART
-                        + "    when: seen.text == 'new'\n";
+                "  - keep: {key: conf, mode: looks}\n    register: seen\n" + RESTART + "    when: seen.text == 'new'\n";
 
         assertThat(trial.run(play("  serial: 1\n", EDIT + later)).failure()).isEmpty();
 
@@ -103,16 +87,8 @@ final class ServiceGuardTest {
     void an_interruption_lasts_from_the_stop_to_the_start() throws Exception {
         String once = "  - keep: {key: note, value: once}\n    run_once: true\n";
 
-        assertThat(
-                        trial.run(
-                                        play(
-                                                "",
-                                                STOP
-                                                        + EDIT
-                                                        + once
-                                                        + START
-                                                        + "  - keep: {key: end, value: x}\n"))
-                                .failure())
+        assertThat(trial.run(play("", STOP + EDIT + once + START + "  - keep: {key: end, value: x}\n"))
+                        .failure())
                 .isEmpty();
 
         assertThat(trial.hosts.done().subList(0, 10))
@@ -132,23 +108,17 @@ final class ServiceGuardTest {
 
     @Test
     void the_plan_shows_the_order_of_members_that_different_tasks_interrupt() throws Exception {
-        String tasks =
-                RESTART
-                        + "    when: cluster == 'blue'\n"
-                        + RESTART
-                        + "    when: cluster == 'green'\n";
+        String tasks = RESTART + "    when: cluster == 'blue'\n" + RESTART + "    when: cluster == 'green'\n";
 
         assertThat(trial.run(play("", tasks)).failure()).isEmpty();
 
         assertThat(plan().clusters().getFirst().hosts()).containsExactly("h2", "h1", "h3");
-        assertThat(trial.hosts.done())
-                .containsExactly("h2 put pid=new", "h1 put pid=new", "h3 put pid=new");
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h1 put pid=new", "h3 put pid=new");
     }
 
     @Test
     void a_deferred_loop_continues_with_its_turn() throws Exception {
-        String loop =
-                "  - keep: {key: '{{item}}', value: x, mode: '{{item}}'}\n    loop: [plain, restarts]\n";
+        String loop = "  - keep: {key: '{{item}}', value: x, mode: '{{item}}'}\n    loop: [plain, restarts]\n";
 
         Event.RunEnded end = trial.run(play("", loop));
 
@@ -162,11 +132,7 @@ final class ServiceGuardTest {
     void stopping_every_member_is_blocked_in_the_plan() throws Exception {
         assertThat(trial.kindOf(play("  serial: 1\n", STOP))).isEqualTo(Failure.Kind.REFUSED);
 
-        assertThat(
-                        trial.plans
-                                .getFirst()
-                                .outlooks()
-                                .filter(PlannedOutcome.Blocked.class::isInstance))
+        assertThat(trial.plans.getFirst().outlooks().filter(PlannedOutcome.Blocked.class::isInstance))
                 .hasSize(2);
         assertThat(trial.hosts.done()).isEmpty();
     }
@@ -190,14 +156,12 @@ final class ServiceGuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "  serial: 1\n"})
-    void a_member_that_a_killed_run_left_stopped_is_started_first(String strategy)
-            throws Exception {
+    void a_member_that_a_killed_run_left_stopped_is_started_first(String strategy) throws Exception {
         trial.hosts.of("h3").put("db", "down");
 
         assertThat(trial.run(play(strategy, STOP + EDIT + START)).failure()).isEmpty();
 
-        assertThat(trial.hosts.done())
-                .startsWith("h3 put conf=new", "h3 put db=up", "h2 put db=down");
+        assertThat(trial.hosts.done()).startsWith("h3 put conf=new", "h3 put db=up", "h2 put db=down");
     }
 
     @Test
@@ -226,8 +190,7 @@ final class ServiceGuardTest {
     }
 
     @Test
-    void a_member_that_does_not_come_back_is_rolled_back_and_the_others_are_not_interrupted()
-            throws Exception {
+    void a_member_that_does_not_come_back_is_rolled_back_and_the_others_are_not_interrupted() throws Exception {
         trial.hosts.of("h3").put("never_back", "yes");
 
         assertThat(trial.kindOf(play("", EDIT + RESTART))).isEqualTo(Failure.Kind.PUT_BACK);
@@ -240,15 +203,9 @@ final class ServiceGuardTest {
 
     @Test
     void a_rollback_that_would_cost_the_quorum_leaves_the_host_as_it_is() throws Exception {
-        trial.hosts.onPut =
-                (_, key) -> trial.hosts.of("h3").put("db", key.equals("last") ? "down" : "up");
+        trial.hosts.onPut = (_, key) -> trial.hosts.of("h3").put("db", key.equals("last") ? "down" : "up");
 
-        assertThat(
-                        trial.kindOf(
-                                play(
-                                        "  serial: 1\n",
-                                        RESTART
-                                                + "  - keep: {key: last, value: x, mode: fails}\n")))
+        assertThat(trial.kindOf(play("  serial: 1\n", RESTART + "  - keep: {key: last, value: x, mode: fails}\n")))
                 .isEqualTo(Failure.Kind.STUCK);
 
         assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");

@@ -38,13 +38,12 @@ import java.util.stream.Collectors;
 
 /** A playbook, planned and run on hosts in memory. */
 final class Trial {
-    private static final String INVENTORY =
-            """
-            [all]
-            h1 cluster=blue
-            h2 cluster=blue
-            h3 cluster=green
-            """;
+    private static final String INVENTORY = """
+        [all]
+        h1 cluster=blue
+        h2 cluster=blue
+        h3 cluster=green
+        """;
 
     static final Duration RECONNECT = Duration.ofMinutes(1);
 
@@ -74,84 +73,71 @@ final class Trial {
         this.journal = folder.resolve("journal.jsonl");
     }
 
-    private final TimeSource time =
-            new TimeSource() {
-                @Override
-                public Instant now() {
-                    return Instant.EPOCH.plus(monotonic()).plus(jump);
-                }
+    private final TimeSource time = new TimeSource() {
+        @Override
+        public Instant now() {
+            return Instant.EPOCH.plus(monotonic()).plus(jump);
+        }
 
-                @Override
-                public Duration monotonic() {
-                    synchronized (pauses) {
-                        return pauses.stream().reduce(Duration.ZERO, Duration::plus);
-                    }
-                }
+        @Override
+        public Duration monotonic() {
+            synchronized (pauses) {
+                return pauses.stream().reduce(Duration.ZERO, Duration::plus);
+            }
+        }
 
-                @Override
-                public void pause(Duration time) throws InterruptedException {
-                    synchronized (pauses) {
-                        pauses.add(time);
-                    }
-                    onPause.run();
-                    if (Thread.interrupted()) {
-                        throw new InterruptedException();
-                    }
-                }
-            };
+        @Override
+        public void pause(Duration time) throws InterruptedException {
+            synchronized (pauses) {
+                pauses.add(time);
+            }
+            onPause.run();
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+    };
 
-    private final Prompter ask =
-            new Prompter() {
-                @Override
-                public boolean isInteractive() {
-                    return answer.isPresent();
-                }
+    private final Prompter ask = new Prompter() {
+        @Override
+        public boolean isInteractive() {
+            return answer.isPresent();
+        }
 
-                @Override
-                public Optional<String> answer(String question, Optional<Duration> deadline) {
-                    questions.add(question);
-                    return answer;
-                }
-            };
+        @Override
+        public Optional<String> answer(String question, Optional<Duration> deadline) {
+            questions.add(question);
+            return answer;
+        }
+    };
 
     Event.RunEnded run(String playbook) throws Failure, InterruptedException {
         DiagnosticCollector problems = new DiagnosticCollector();
-        Inventory inventory =
-                InventoryReader.read(new SourceText("hosts.ini", INVENTORY), problems);
-        Playbook read =
-                new PlaybookReader(PlaybookContext.of(modules).with(inventory), problems)
-                        .read(new SourceText("p.yml", playbook), Path.of("p.yml"));
+        Inventory inventory = InventoryReader.read(new SourceText("hosts.ini", INVENTORY), problems);
+        Playbook read = new PlaybookReader(PlaybookContext.of(modules).with(inventory), problems)
+                .read(new SourceText("p.yml", playbook), Path.of("p.yml"));
         assertThat(problems.hasErrors()).as("%s", problems.sorted()).isFalse();
-        Map<String, ConnectionSettings> connections =
-                inventory.hosts().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        Host::name,
-                                        h ->
-                                                ConnectionSettings.of(
-                                                        h, inventory.vars(h), problems)));
-        CallResolver calls =
-                new CallResolver(
-                        modules, connections, false, secrets, List.of(read), earlier, resumed);
+        Map<String, ConnectionSettings> connections = inventory.hosts().stream()
+                .collect(Collectors.toMap(Host::name, h -> ConnectionSettings.of(h, inventory.vars(h), problems)));
+        CallResolver calls = new CallResolver(modules, connections, false, secrets, List.of(read), earlier, resumed);
         Session session = new Session(inventory, calls, hosts, 4);
         List<PlayPlan> plays = session.plan(List.of(read)).plays();
-        Plan plan =
-                new Plan(
-                        "7K3",
-                        Instant.EPOCH,
-                        new PlanRequest(
-                                List.of("p.yml"),
-                                List.of("hosts.ini"),
-                                Optional.empty(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                false),
+        Plan plan = new Plan(
+                "7K3",
+                Instant.EPOCH,
+                new PlanRequest(
+                        List.of("p.yml"),
+                        List.of("hosts.ini"),
+                        Optional.empty(),
                         List.of(),
-                        plays,
-                        new IdentityProbe(inventory, calls, hosts).of(plays, 4),
-                        calls.resumeState(),
-                        false);
+                        List.of(),
+                        List.of(),
+                        false),
+                List.of(),
+                plays,
+                new IdentityProbe(inventory, calls, hosts).of(plays, 4),
+                calls.resumeState(),
+                false);
         plans.add(plan);
         hosts.forgetCounters();
         afterPlan.run();

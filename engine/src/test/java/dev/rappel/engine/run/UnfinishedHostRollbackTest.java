@@ -28,12 +28,11 @@ final class UnfinishedHostRollbackTest {
 
     /** Makes the host's value change right after it is written. */
     private void fails(String host, String key) {
-        trial.hosts.onPut =
-                (on, put) -> {
-                    if (on.equals(host) && put.equals(key)) {
-                        trial.hosts.of(on).put(key, "spoilt");
-                    }
-                };
+        trial.hosts.onPut = (on, put) -> {
+            if (on.equals(host) && put.equals(key)) {
+                trial.hosts.of(on).put(key, "spoilt");
+            }
+        };
     }
 
     @Test
@@ -89,21 +88,19 @@ final class UnfinishedHostRollbackTest {
     @Test
     void a_failed_hosts_change_is_kept_if_finished_hosts_need_it() throws Exception {
         fails("h1", "b");
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: all
-                          tasks:
-                            - keep: {key: shared, value: one}
-                              delegate_to: h3
-                              when: inventory_hostname == 'h1'
-                            - keep: {key: own, value: "{{inventory_hostname}}"}
-                              delegate_to: h3
-                              when: inventory_hostname == 'h1'
-                            - keep: {key: shared, value: one}
-                              delegate_to: h3
-                            - keep: {key: b, value: one}
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: all
+              tasks:
+                - keep: {key: shared, value: one}
+                  delegate_to: h3
+                  when: inventory_hostname == 'h1'
+                - keep: {key: own, value: "{{inventory_hostname}}"}
+                  delegate_to: h3
+                  when: inventory_hostname == 'h1'
+                - keep: {key: shared, value: one}
+                  delegate_to: h3
+                - keep: {key: b, value: one}
+            """);
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PUT_BACK);
         assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.DONE);
         assertThat(trial.hosts.of("h3")).containsOnlyKeys("shared", "b");
@@ -114,16 +111,14 @@ final class UnfinishedHostRollbackTest {
 
     @Test
     void hosts_not_involved_in_the_failed_task_are_done() throws Exception {
-        Event.RunEnded end =
-                trial.run(
-                        """
-                        - hosts: h1, h2
-                          tasks:
-                            - keep: {key: a, value: one}
-                            - name: Tell others
-                              keep: {key: note, value: sent, mode: fails}
-                              run_once: true
-                        """);
+        Event.RunEnded end = trial.run("""
+            - hosts: h1, h2
+              tasks:
+                - keep: {key: a, value: one}
+                - name: Tell others
+                  keep: {key: note, value: sent, mode: fails}
+                  run_once: true
+            """);
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PUT_BACK);
         assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.DONE);
     }

@@ -9,10 +9,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class ObservationCacheTest {
-    private static final Script.Impact.Shared MINUTE =
-            new Script.Impact.Shared("how is it", Duration.ofMinutes(1));
-    private static final Script.Impact.Shared NOW =
-            new Script.Impact.Shared("how is it", Duration.ZERO);
+    private static final Script.Impact.Shared MINUTE = new Script.Impact.Shared("how is it", Duration.ofMinutes(1));
+    private static final Script.Impact.Shared NOW = new Script.Impact.Shared("how is it", Duration.ZERO);
 
     private final ObservationCache answers = new ObservationCache();
     private int asked;
@@ -52,15 +50,11 @@ final class ObservationCacheTest {
 
     @Test
     void a_result_that_raced_with_a_change_is_not_cached() throws Exception {
-        String during =
-                answers.of(
-                                RunAs.LOGIN,
-                                MINUTE,
-                                () -> {
-                                    answers.invalidate();
-                                    return new ScriptResult(0, "half way", "");
-                                })
-                        .out();
+        String during = answers.of(RunAs.LOGIN, MINUTE, () -> {
+                    answers.invalidate();
+                    return new ScriptResult(0, "half way", "");
+                })
+                .out();
         assertThat(during).isEqualTo("half way");
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 1");
     }

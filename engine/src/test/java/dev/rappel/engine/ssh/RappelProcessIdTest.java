@@ -11,7 +11,8 @@ final class RappelProcessIdTest {
     @Test
     void a_reused_pid_is_detected() {
         assertThat(self.hasEnded()).isFalse();
-        assertThat(new RappelProcessId(self.machine(), self.pid(), "1").hasEnded()).isTrue();
+        assertThat(new RappelProcessId(self.machine(), self.pid(), "1").hasEnded())
+                .isTrue();
         assertThat(new RappelProcessId("another", self.pid(), "1").hasEnded()).isFalse();
         assertThat(RappelProcessId.of(self.toString())).contains(self);
         assertThat(RappelProcessId.of("rappel-lock-0a")).isEqualTo(Optional.empty());

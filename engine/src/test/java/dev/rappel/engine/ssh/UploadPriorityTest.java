@@ -12,15 +12,13 @@ class UploadPriorityTest {
         way.awaitIdle();
         UploadPriority.Permit one = way.take();
         UploadPriority.Permit other = way.take();
-        Thread early =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            try {
-                                way.awaitIdle();
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
+        Thread early = Thread.ofVirtual().start(() -> {
+            try {
+                way.awaitIdle();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         one.close();
         assertThat(early.join(Duration.ofMillis(50))).isFalse();
         other.close();

@@ -18,29 +18,23 @@ import org.junit.jupiter.api.Test;
 
 /** Templates made by a seeded generator, which knows what each must give. */
 final class RenderModelTest {
-    private static final NameScope SCOPE =
-            NameScope.empty()
-                    .with("t", ValueType.Simple.TEXT)
-                    .with("n.x", ValueType.Simple.INT)
-                    .with("yes", ValueType.Simple.BOOL)
-                    .with("no", ValueType.Simple.BOOL)
-                    .with("list", new ValueType.ListType(ValueType.Simple.TEXT))
-                    .with("none", new ValueType.ListType(ValueType.Simple.TEXT))
-                    .with(
-                            "map",
-                            new ValueType.MapType(
-                                    new LinkedHashMap<>(Map.of("k", ValueType.Simple.TEXT)),
-                                    false));
+    private static final NameScope SCOPE = NameScope.empty()
+            .with("t", ValueType.Simple.TEXT)
+            .with("n.x", ValueType.Simple.INT)
+            .with("yes", ValueType.Simple.BOOL)
+            .with("no", ValueType.Simple.BOOL)
+            .with("list", new ValueType.ListType(ValueType.Simple.TEXT))
+            .with("none", new ValueType.ListType(ValueType.Simple.TEXT))
+            .with("map", new ValueType.MapType(new LinkedHashMap<>(Map.of("k", ValueType.Simple.TEXT)), false));
 
-    private static final Map<String, Value> VALUES =
-            Map.of(
-                    "t", new Value.Text("a{{b}}<&\r"),
-                    "n.x", new Value.Int(7, "007"),
-                    "yes", new Value.Bool(true),
-                    "no", new Value.Bool(false),
-                    "list", new Value.ListValue(List.of(new Value.Text("p"), new Value.Text("q"))),
-                    "none", new Value.ListValue(List.of()),
-                    "map", new Value.MapValue(new LinkedHashMap<>(Map.of("k", new Value.Text("v")))));
+    private static final Map<String, Value> VALUES = Map.of(
+            "t", new Value.Text("a{{b}}<&\r"),
+            "n.x", new Value.Int(7, "007"),
+            "yes", new Value.Bool(true),
+            "no", new Value.Bool(false),
+            "list", new Value.ListValue(List.of(new Value.Text("p"), new Value.Text("q"))),
+            "none", new Value.ListValue(List.of()),
+            "map", new Value.MapValue(new LinkedHashMap<>(Map.of("k", new Value.Text("v")))));
 
     /** A template and the text that it must give. */
     private record Pair(String template, String text) {
@@ -55,16 +49,13 @@ final class RenderModelTest {
         for (long seed = first; seed < first + 3_000; seed++) {
             Pair pair = parts(new Random(seed), 3);
             DiagnosticCollector problems = new DiagnosticCollector();
-            Template template =
-                    Template.compile(
-                                    pair.template,
-                                    EmbeddedPosition.verbatim(
-                                            new SourceText("model", pair.template).all()),
-                                    SCOPE,
-                                    ValueType.Simple.TEXT,
-                                    problems)
-                            .orElseThrow(
-                                    () -> new AssertionError(pair.template + problems.sorted()));
+            Template template = Template.compile(
+                            pair.template,
+                            EmbeddedPosition.verbatim(new SourceText("model", pair.template).all()),
+                            SCOPE,
+                            ValueType.Simple.TEXT,
+                            problems)
+                    .orElseThrow(() -> new AssertionError(pair.template + problems.sorted()));
             assertThat(template.render(NameBindings.of(VALUES)))
                     .as("seed %d: %s", seed, pair.template)
                     .isEqualTo(new EvaluationResult.Known(new Value.Text(pair.text)));
@@ -88,12 +79,9 @@ final class RenderModelTest {
             case 3 -> new Pair("{{&map.k}}", "v");
             // A comment that shares its line with a letter takes nothing with it.
             case 4 -> new Pair("c{{! x {{ }}", "c");
-            case 5 ->
-                    section("#", random.nextBoolean() ? "yes" : "map", 1, parts(random, depth - 1));
-            case 6 ->
-                    section("#", random.nextBoolean() ? "no" : "none", 0, parts(random, depth - 1));
-            case 7 ->
-                    section("^", random.nextBoolean() ? "no" : "none", 1, parts(random, depth - 1));
+            case 5 -> section("#", random.nextBoolean() ? "yes" : "map", 1, parts(random, depth - 1));
+            case 6 -> section("#", random.nextBoolean() ? "no" : "none", 0, parts(random, depth - 1));
+            case 7 -> section("^", random.nextBoolean() ? "no" : "none", 1, parts(random, depth - 1));
             default -> section("#", "list", 2, parts(random, depth - 1));
         };
     }
@@ -109,9 +97,7 @@ final class RenderModelTest {
         String letters = "ab \n\r\t}é😀\"'&<";
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(6); i > 0; i--) {
-            int at =
-                    letters.offsetByCodePoints(
-                            0, random.nextInt(letters.codePointCount(0, letters.length())));
+            int at = letters.offsetByCodePoints(0, random.nextInt(letters.codePointCount(0, letters.length())));
             text.appendCodePoint(letters.codePointAt(at));
         }
         return new Pair(text.toString(), text.toString());

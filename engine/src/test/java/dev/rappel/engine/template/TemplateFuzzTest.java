@@ -18,31 +18,27 @@ import java.util.Optional;
 
 /** Any text is a template that can be filled in, or gets a diagnostic with a place. */
 final class TemplateFuzzTest {
-    private static final NameScope SCOPE =
-            NameScope.empty()
-                    .with("a", ValueType.Simple.TEXT)
-                    .with("b", ValueType.Simple.BOOL)
-                    .with("l", new ValueType.ListType(ValueType.Simple.TEXT))
-                    .with("x", ValueType.Simple.ANY);
-    private static final NameBindings VALUES =
-            NameBindings.of(
-                    Map.of(
-                            "a", new Value.Text("A"),
-                            "b", new Value.Bool(true),
-                            "l", new Value.ListValue(List.of(new Value.Text("p"))),
-                            "x", new Value.Nothing()));
+    private static final NameScope SCOPE = NameScope.empty()
+            .with("a", ValueType.Simple.TEXT)
+            .with("b", ValueType.Simple.BOOL)
+            .with("l", new ValueType.ListType(ValueType.Simple.TEXT))
+            .with("x", ValueType.Simple.ANY);
+    private static final NameBindings VALUES = NameBindings.of(Map.of(
+            "a", new Value.Text("A"),
+            "b", new Value.Bool(true),
+            "l", new Value.ListValue(List.of(new Value.Text("p"))),
+            "x", new Value.Nothing()));
 
     @FuzzTest(maxDuration = "10m")
     void any_text_is_read_or_explained(FuzzedDataProvider data) {
         String text = data.consumeRemainingAsString();
         DiagnosticCollector problems = new DiagnosticCollector();
-        Optional<Template> read =
-                Template.compile(
-                        text,
-                        EmbeddedPosition.verbatim(new SourceText("fuzz", text).all()),
-                        SCOPE,
-                        ValueType.Simple.TEXT,
-                        problems);
+        Optional<Template> read = Template.compile(
+                text,
+                EmbeddedPosition.verbatim(new SourceText("fuzz", text).all()),
+                SCOPE,
+                ValueType.Simple.TEXT,
+                problems);
         assertThat(read.isPresent()).isEqualTo(!problems.hasErrors());
         problems.sorted().forEach(d -> assertThat(d.span()).isPresent());
         if (read.isPresent()) {

@@ -16,7 +16,9 @@ final class FailureTest {
 
     @Test
     void the_reason_is_unknown_until_somebody_sets_it() {
-        assertThat(Failure.of(Failure.Kind.FAILED, "no read").cause(new IOException()).reason())
+        assertThat(Failure.of(Failure.Kind.FAILED, "no read")
+                        .cause(new IOException())
+                        .reason())
                 .isEqualTo(Failure.Reason.UNKNOWN);
     }
 
@@ -24,12 +26,8 @@ final class FailureTest {
     void the_reason_survives_rewording_and_masking() {
         KnownSecrets secrets = new KnownSecrets();
         secrets.add("hunter2");
-        Failure masked =
-                secrets.mask(
-                        inner.why("hunter2")
-                                .help("retry")
-                                .evidence(List.of("line"))
-                                .cause(new IOException()));
+        Failure masked = secrets.mask(
+                inner.why("hunter2").help("retry").evidence(List.of("line")).cause(new IOException()));
         assertThat(masked.getMessage()).doesNotContain("hunter2");
         assertThat(masked.reason()).isEqualTo(Sample.INNER);
     }

@@ -22,11 +22,10 @@ final class SourceTextReaderTest {
     @Test
     void a_process_substitution_is_read() throws Exception {
         Set<Path> before = pipes();
-        Process command =
-                new ProcessBuilder("sh", "-c", "echo 'a: 1'; exec sleep 60 > /dev/null")
-                        .redirectInput(NOTHING)
-                        .redirectError(NOTHING)
-                        .start();
+        Process command = new ProcessBuilder("sh", "-c", "echo 'a: 1'; exec sleep 60 > /dev/null")
+                .redirectInput(NOTHING)
+                .redirectError(NOTHING)
+                .start();
         try {
             Set<Path> made = pipes();
             made.removeAll(before);
@@ -57,7 +56,8 @@ final class SourceTextReaderTest {
 
     @Test
     void an_expired_process_substitution_is_explained() {
-        assertThat(new SourceTextReader().read(Path.of("/dev/fd/987"), problems)).isEmpty();
+        assertThat(new SourceTextReader().read(Path.of("/dev/fd/987"), problems))
+                .isEmpty();
         assertThat(problems.sorted().getFirst().helps().toString()).contains("to a file first");
     }
 }

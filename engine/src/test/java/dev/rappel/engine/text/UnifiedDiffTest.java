@@ -22,8 +22,7 @@ final class UnifiedDiffTest {
     @Test
     void a_changed_line_is_shown_with_three_lines_around_it() {
         assertThat(UnifiedDiff.of("1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nfive\n6\n7\n8\n9\n"))
-                .containsExactly(
-                        "@@ -2,7 +2,7 @@", " 2", " 3", " 4", "-5", "+five", " 6", " 7", " 8");
+                .containsExactly("@@ -2,7 +2,7 @@", " 2", " 3", " 4", "-5", "+five", " 6", " 7", " 8");
     }
 
     @Test
@@ -66,7 +65,8 @@ final class UnifiedDiffTest {
     @Test
     @Timeout(20)
     void large_unrelated_inputs_take_bounded_time() {
-        String before = text(IntStream.range(0, 200_000).mapToObj(i -> "old " + i).toList());
+        String before =
+                text(IntStream.range(0, 200_000).mapToObj(i -> "old " + i).toList());
         assertThat(UnifiedDiff.of(before, before.replace("old", "new"))).hasSize(400_001);
         assertThat(UnifiedDiff.of(before, "new\n")).hasSize(200_002);
     }

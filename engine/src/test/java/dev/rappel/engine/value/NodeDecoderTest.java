@@ -25,7 +25,9 @@ final class NodeDecoderTest {
         ON_FAILURE
     }
 
-    record Probe(@Doc("Where to ask.") String url, @DefaultValue("200") int status) {}
+    record Probe(
+            @Doc("Where to ask.") String url,
+            @DefaultValue("200") int status) {}
 
     @Doc("Keeps a service as it should be.")
     @MutuallyExclusive({"src", "content"})
@@ -60,25 +62,20 @@ final class NodeDecoderTest {
 
     @Test
     void a_record_is_decoded_by_its_components() {
-        Service service =
-                SCHEMA.decode(
-                                node(
-                                        """
-                                        name: on
-                                        version: 3.10
-                                        start_timeout: 1m30s
-                                        mode: 0755
-                                        restart: on-failure
-                                        ports: [80, '443']
-                                        env: {A: 1.10, B: no}
-                                        probe: {url: http://x/}
-                                        quota: 2GiB
-                                        password: !secret 1234
-                                        enabled: yes
-                                        extra: {n: 0x10}
-                                        """),
-                                problems)
-                        .orElseThrow();
+        Service service = SCHEMA.decode(node("""
+            name: on
+            version: 3.10
+            start_timeout: 1m30s
+            mode: 0755
+            restart: on-failure
+            ports: [80, '443']
+            env: {A: 1.10, B: no}
+            probe: {url: http://x/}
+            quota: 2GiB
+            password: !secret 1234
+            enabled: yes
+            extra: {n: 0x10}
+            """), problems).orElseThrow();
         assertThat(service.name()).isEqualTo("on");
         assertThat(service.version()).contains(VersionNumber.parse("3.10").orElseThrow());
         assertThat(service.startTimeout()).isEqualTo(Duration.ofSeconds(90));
@@ -107,24 +104,19 @@ final class NodeDecoderTest {
         YamlNode node = node("name: '{{ n }}'\nports: [1, '{{ p }}']\nprobe: {url: '{{ u }}'}");
         PartlyCheckedArguments<Service> arguments =
                 SCHEMA.bind(node, s -> s.text().contains("{{"), problems).orElseThrow();
-        assertThat(
-                        arguments.deferred().stream()
-                                .map(d -> d.path() + ": " + TypeNames.name(d.type())))
+        assertThat(arguments.deferred().stream().map(d -> d.path() + ": " + TypeNames.name(d.type())))
                 .containsExactly("name: a string", "ports[1]: an integer", "probe.url: a string");
-        Service service =
-                arguments
-                        .complete(s -> YamlNodes.of(new Value.Int(7), s.span()), problems)
-                        .orElseThrow();
+        Service service = arguments
+                .complete(s -> YamlNodes.of(new Value.Int(7), s.span()), problems)
+                .orElseThrow();
         assertThat(service.name()).isEqualTo("7");
         assertThat(service.ports()).containsExactly(1, 7);
         assertThat(arguments.complete(s -> YamlNodes.of(new Value.Text("x"), s.span()), problems))
                 .isEmpty();
-        assertThat(problems.sorted())
-                .singleElement()
-                .satisfies(d -> {
-                    assertThat(d.title()).isEqualTo("expected an integer, found the string `x`");
-                    assertThat(d.span().orElseThrow().text()).isEqualTo("'{{ p }}'");
-                });
+        assertThat(problems.sorted()).singleElement().satisfies(d -> {
+            assertThat(d.title()).isEqualTo("expected an integer, found the string `x`");
+            assertThat(d.span().orElseThrow().text()).isEqualTo("'{{ p }}'");
+        });
     }
 
     @Test
@@ -132,15 +124,14 @@ final class NodeDecoderTest {
         assertThat(SCHEMA.doc()).isEqualTo("Keeps a service as it should be.");
         assertThat(SCHEMA.component("name").orElseThrow().required()).isTrue();
         assertThat(SCHEMA.component("start_timeout").orElseThrow())
-                .isEqualTo(
-                        new RecordSchema.Component(
-                                "start_timeout",
-                                ValueType.Simple.DURATION,
-                                false,
-                                Optional.of("30s"),
-                                "",
-                                Optional.empty(),
-                                Optional.empty()));
+                .isEqualTo(new RecordSchema.Component(
+                        "start_timeout",
+                        ValueType.Simple.DURATION,
+                        false,
+                        Optional.of("30s"),
+                        "",
+                        Optional.empty(),
+                        Optional.empty()));
         assertThat(SCHEMA.type().fields().get("restart"))
                 .isEqualTo(new ValueType.Choice(List.of("never", "on-failure")));
     }
@@ -154,11 +145,10 @@ final class NodeDecoderTest {
     private static void check(Path file) throws IOException {
         String name = file.getFileName().toString();
         DiagnosticCollector problems = new DiagnosticCollector();
-        Optional<Service> service =
-                new SourceTextReader()
-                        .read(file, name, problems)
-                        .flatMap(s -> YamlReader.read(s, problems))
-                        .flatMap(n -> SCHEMA.decode(n, problems));
+        Optional<Service> service = new SourceTextReader()
+                .read(file, name, problems)
+                .flatMap(s -> YamlReader.read(s, problems))
+                .flatMap(n -> SCHEMA.decode(n, problems));
         assertThat(service).as(name).isEmpty();
         assertThat(problems.hasErrors()).as("%s has no problem", name).isTrue();
         String printed = new DiagnosticPrinter(TerminalCapabilities.PLAIN).print(problems.sorted());

@@ -24,13 +24,12 @@ final class ScalarPositionsTest {
                 "a: |\r\n  x\r\n  WORD\r\n",
             })
     void locates_a_substring_of_a_scalar_in_the_file(String text) {
-        YamlNode node =
-                YamlReader.read(new SourceText("f", text), new DiagnosticCollector()).orElseThrow();
-        YamlNode.Scalar scalar =
-                (YamlNode.Scalar) ((YamlNode.Mapping) node).entry("a").orElseThrow().value();
+        YamlNode node = YamlReader.read(new SourceText("f", text), new DiagnosticCollector())
+                .orElseThrow();
+        YamlNode.Scalar scalar = (YamlNode.Scalar)
+                ((YamlNode.Mapping) node).entry("a").orElseThrow().value();
         int at = scalar.text().indexOf("WORD");
-        assertThat(ScalarPositions.within(scalar, at, at + 4).start())
-                .isEqualTo(text.indexOf("WORD"));
+        assertThat(ScalarPositions.within(scalar, at, at + 4).start()).isEqualTo(text.indexOf("WORD"));
         assertThat(ScalarPositions.within(scalar, at, at + 4).text()).isEqualTo("WORD");
     }
 }

@@ -17,8 +17,7 @@ import java.util.Optional;
 
 /** Every byte sequence loads or gives a positioned diagnostic; nothing else comes out. */
 final class YamlFuzzTest {
-    private static final TerminalCapabilities ASCII =
-            new TerminalCapabilities(true, StandardCharsets.US_ASCII, 60);
+    private static final TerminalCapabilities ASCII = new TerminalCapabilities(true, StandardCharsets.US_ASCII, 60);
 
     @FuzzTest(maxDuration = "5m")
     void any_bytes_load_or_are_explained(byte[] bytes) {
@@ -37,7 +36,8 @@ final class YamlFuzzTest {
                 assertThat(found.span()).isPresent();
                 new DiagnosticPrinter(TerminalCapabilities.PLAIN).print(found);
                 String text = new DiagnosticPrinter(ASCII).print(found);
-                assertThat(StandardCharsets.US_ASCII.newEncoder().canEncode(text)).isTrue();
+                assertThat(StandardCharsets.US_ASCII.newEncoder().canEncode(text))
+                        .isTrue();
                 DiagnosticJson.line(found);
             }
         }
@@ -50,15 +50,15 @@ final class YamlFuzzTest {
         Value value = UntypedDecoder.fromNode(node);
         assertThat(UntypedDecoder.describe(value)).isNotEmpty();
         assertThat(UntypedDecoder.fromNode(YamlNodes.of(value, node.span()))).isNotNull();
-        YamlNodes.scalars(node)
-                .forEach(scalar -> {
-                    int length = scalar.text().length();
-                    SourceSpan all = ScalarPositions.within(scalar, 0, length);
-                    assertThat(all.start()).isBetween(scalar.span().start(), scalar.span().end());
-                    ScalarPositions.within(scalar, length / 2, length);
-                    for (ValueType type : ValueType.Simple.values()) {
-                        NodeDecoder.decode(scalar, type, new DiagnosticCollector());
-                    }
-                });
+        YamlNodes.scalars(node).forEach(scalar -> {
+            int length = scalar.text().length();
+            SourceSpan all = ScalarPositions.within(scalar, 0, length);
+            assertThat(all.start())
+                    .isBetween(scalar.span().start(), scalar.span().end());
+            ScalarPositions.within(scalar, length / 2, length);
+            for (ValueType type : ValueType.Simple.values()) {
+                NodeDecoder.decode(scalar, type, new DiagnosticCollector());
+            }
+        });
     }
 }

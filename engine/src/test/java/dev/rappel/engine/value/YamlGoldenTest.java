@@ -29,10 +29,7 @@ final class YamlGoldenTest {
         // A guard against endless loops; far above what any of these needs.
         Assertions.assertTimeoutPreemptively(
                 Duration.ofSeconds(30),
-                () ->
-                        new SourceTextReader()
-                                .read(file, name, problems)
-                                .ifPresent(s -> YamlReader.read(s, problems)));
+                () -> new SourceTextReader().read(file, name, problems).ifPresent(s -> YamlReader.read(s, problems)));
         assertThat(problems.isEmpty()).as("%s has no problem", name).isFalse();
         Golden.check(
                 "yaml/" + name.replace(".yml", ".txt"),

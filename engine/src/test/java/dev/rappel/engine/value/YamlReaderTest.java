@@ -16,8 +16,7 @@ final class YamlReaderTest {
     }
 
     private YamlNode variables(String text) {
-        return YamlReader.read(
-                        new SourceText("f.yml", text), YamlReader.Dialect.VARIABLES, problems)
+        return YamlReader.read(new SourceText("f.yml", text), YamlReader.Dialect.VARIABLES, problems)
                 .orElseThrow();
     }
 
@@ -31,9 +30,7 @@ final class YamlReaderTest {
 
     @Test
     void nodes_have_their_source_positions() {
-        YamlNode node =
-                read(
-                        "- name: \uD83D\uDE80 'x'\n  hosts: &h \"a\\tb\"  # why\n  vars:\n    n: 3.10\n\n");
+        YamlNode node = read("- name: \uD83D\uDE80 'x'\n  hosts: &h \"a\\tb\"  # why\n  vars:\n    n: 3.10\n\n");
         YamlNode play = ((YamlNode.Sequence) node).items().getFirst();
         assertThat(at(play, "name").span().text()).isEqualTo("\uD83D\uDE80 'x'");
         assertThat(at(play, "hosts").span().text()).isEqualTo("\"a\\tb\"");
@@ -56,16 +53,14 @@ final class YamlReaderTest {
     @Test
     void accepts_tabs_between_key_value_and_comment() {
         YamlNode node =
-                variables(
-                        "a:\t1\nb:\t\"x\ty\"\t# c\nc:\t\n  d: {e: 1}\t\nf: |\n  g:\th\ni: &n\t2\nj: *n\t# c\n");
+                variables("a:\t1\nb:\t\"x\ty\"\t# c\nc:\t\n  d: {e: 1}\t\nf: |\n  g:\th\ni: &n\t2\nj: *n\t# c\n");
         assertThat(problems.isEmpty()).isTrue();
         assertThat(UntypedDecoder.fromNode(at(node, "a"))).isEqualTo(new Value.Int(1));
         assertThat(UntypedDecoder.fromNode(at(node, "b"))).isEqualTo(new Value.Text("x\ty"));
         assertThat(at(node, "b").span().text()).isEqualTo("\"x\ty\"");
         assertThat(UntypedDecoder.fromNode(at(node, "f"))).isEqualTo(new Value.Text("g:\th\n"));
         assertThat(UntypedDecoder.fromNode(at(node, "j"))).isEqualTo(new Value.Int(2));
-        YamlReader.read(
-                new SourceText("f.yml", "a:\n\tb: 1\n"), YamlReader.Dialect.VARIABLES, problems);
+        YamlReader.read(new SourceText("f.yml", "a:\n\tb: 1\n"), YamlReader.Dialect.VARIABLES, problems);
         assertThat(codes()).containsExactly("R0111");
     }
 
@@ -83,8 +78,7 @@ final class YamlReaderTest {
     @Test
     void reports_all_recoverable_errors_at_once() {
         read("a: 1\na: 2\nb: !foo x\nc: {{ v }}\n? [k]\n: 1\nd: *none\ne: &e\n<<: {}\n");
-        assertThat(codes())
-                .containsExactly("R0120", "R0125", "R0112", "R0122", "R0124", "R0132", "R0121");
+        assertThat(codes()).containsExactly("R0120", "R0125", "R0112", "R0122", "R0124", "R0132", "R0121");
     }
 
     @Test

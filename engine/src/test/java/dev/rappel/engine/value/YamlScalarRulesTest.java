@@ -14,8 +14,7 @@ final class YamlScalarRulesTest {
     @Test
     void resolves_plain_scalars_like_pyyaml() throws IOException {
         SoftAssertions all = new SoftAssertions();
-        for (String line :
-                Files.readAllLines(Path.of("src/test/resources/scalars/pyyaml-6.0.3.tsv"))) {
+        for (String line : Files.readAllLines(Path.of("src/test/resources/scalars/pyyaml-6.0.3.tsv"))) {
             String[] parts = line.split("\t", -1);
             Value value = YamlScalarRules.resolve(parts[0]);
             String expected = parts[1].equals("error") ? "text " + parts[0] : expected(parts);

@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 final class ReaderTest {
     @Test
     void it_comes_before_the_one_of_sshj() {
-        assertThat(place(Reader.class))
-                .isEqualTo(place(HostConnections.class))
-                .isNotEqualTo(place(SSHClient.class));
+        assertThat(place(Reader.class)).isEqualTo(place(HostConnections.class)).isNotEqualTo(place(SSHClient.class));
     }
 
     private static String place(Class<?> type) {
@@ -29,10 +27,9 @@ final class ReaderTest {
      */
     @Test
     void the_shadowed_class_of_sshj_is_unchanged() throws Exception {
-        try (JarFile sshj = new JarFile(Path.of(URI.create(place(SSHClient.class))).toFile());
-                InputStream original =
-                        sshj.getInputStream(
-                                sshj.getEntry("net/schmizz/sshj/transport/Reader.class"))) {
+        try (JarFile sshj =
+                        new JarFile(Path.of(URI.create(place(SSHClient.class))).toFile());
+                InputStream original = sshj.getInputStream(sshj.getEntry("net/schmizz/sshj/transport/Reader.class"))) {
             assertThat(Sha256.of(original.readAllBytes()))
                     .isEqualTo("4d0e93f8985999b145ba31a57b95103edcdcebdb9d72e61a4fbeab7dddecc28e");
         }

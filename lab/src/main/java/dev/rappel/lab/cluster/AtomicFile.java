@@ -30,8 +30,7 @@ final class AtomicFile {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {
             Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
-            Path part =
-                    Files.createTempFile(directory, "." + file.getFileName(), ".part", ownerOnly);
+            Path part = Files.createTempFile(directory, "." + file.getFileName(), ".part", ownerOnly);
             try {
                 Files.writeString(part, text);
                 Files.setPosixFilePermissions(part, permissions);

@@ -52,11 +52,7 @@ public final class CertificateAuthority {
     private final Clock clock;
 
     private CertificateAuthority(
-            Path directory,
-            KeyFormat format,
-            KeyPair key,
-            X509Certificate certificate,
-            Clock clock) {
+            Path directory, KeyFormat format, KeyPair key, X509Certificate certificate, Clock clock) {
         this.directory = directory;
         this.format = format;
         this.key = key;
@@ -73,12 +69,10 @@ public final class CertificateAuthority {
     }
 
     /** Generates a new CA and this machine's client certificate, replacing any in the directory. */
-    public static CertificateAuthority create(Path directory, KeyFormat format, Clock clock)
-            throws Failure {
+    public static CertificateAuthority create(Path directory, KeyFormat format, Clock clock) throws Failure {
         KeyPair key = KeyPem.newKeyFor(format);
         CertificateAuthority pki =
-                new CertificateAuthority(
-                        directory, format, key, caCertificate(format, key, clock), clock);
+                new CertificateAuthority(directory, format, key, caCertificate(format, key, clock), clock);
         Identity client = pki.issue("rappel-lab", List.of(), pki.newKey());
         // The CA key never leaves this machine, so it is always stored as PKCS#8.
         AtomicFile.writeSecret(directory.resolve("ca-key.pem"), KeyPem.of(KeyFormat.PKCS8, key));
@@ -93,10 +87,7 @@ public final class CertificateAuthority {
         try {
             X509Certificate certificate = parse(Files.readString(directory.resolve("ca.pem")));
             String pem = Files.readString(directory.resolve("ca-key.pem"));
-            var spec =
-                    new PKCS8EncodedKeySpec(
-                            Base64.getMimeDecoder()
-                                    .decode(pem.replaceAll("-----[A-Z ]+-----", "")));
+            var spec = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", "")));
             var factory = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm());
             KeyPair key = new KeyPair(certificate.getPublicKey(), factory.generatePrivate(spec));
             return new CertificateAuthority(directory, format, key, certificate, clock);
@@ -151,8 +142,7 @@ public final class CertificateAuthority {
     public Identity issue(String commonName, List<String> names, KeyPair keyPair) throws Failure {
         try {
             var ids = new JcaX509ExtensionUtils();
-            JcaX509v3CertificateBuilder builder =
-                    builder(new X500Principal("CN=" + commonName), keyPair, clock);
+            JcaX509v3CertificateBuilder builder = builder(new X500Principal("CN=" + commonName), keyPair, clock);
             builder.addExtension(
                     Extension.keyUsage,
                     true,
@@ -163,12 +153,9 @@ public final class CertificateAuthority {
             builder.addExtension(Extension.extendedKeyUsage, false, purposes(!names.isEmpty()));
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(
-                    Extension.authorityKeyIdentifier,
-                    false,
-                    ids.createAuthorityKeyIdentifier(certificate));
+                    Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(certificate));
             if (!names.isEmpty()) {
-                builder.addExtension(
-                        Extension.subjectAlternativeName, false, subjectAltNames(names));
+                builder.addExtension(Extension.subjectAlternativeName, false, subjectAltNames(names));
             }
             return new Identity(pem(signed(builder, format, key)), KeyPem.of(format, keyPair));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
@@ -183,22 +170,17 @@ public final class CertificateAuthority {
     public void issueMember(Path into, String host, String address) throws Failure {
         KeyPair keyPair = newKey();
         for (String end : List.of("server", "peer")) {
-            Identity identity =
-                    issue(host, List.of(address, "127.0.0.1", "localhost", host), keyPair);
+            Identity identity = issue(host, List.of(address, "127.0.0.1", "localhost", host), keyPair);
             AtomicFile.writePublic(into.resolve(end + ".pem"), identity.certificate());
             AtomicFile.writeSecret(into.resolve(end + "-key.pem"), identity.key());
         }
     }
 
-    private static X509Certificate caCertificate(KeyFormat format, KeyPair key, Clock clock)
-            throws Failure {
+    private static X509Certificate caCertificate(KeyFormat format, KeyPair key, Clock clock) throws Failure {
         try {
             JcaX509v3CertificateBuilder builder = builder(NAME, key, clock);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
-            builder.addExtension(
-                    Extension.keyUsage,
-                    true,
-                    new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
                     Extension.subjectKeyIdentifier,
                     false,
@@ -209,8 +191,7 @@ public final class CertificateAuthority {
         }
     }
 
-    private static JcaX509v3CertificateBuilder builder(
-            X500Principal subject, KeyPair keyPair, Clock clock) {
+    private static JcaX509v3CertificateBuilder builder(X500Principal subject, KeyPair keyPair, Clock clock) {
         Instant now = clock.instant();
         return new JcaX509v3CertificateBuilder(
                 NAME,
@@ -222,41 +203,29 @@ public final class CertificateAuthority {
                 keyPair.getPublic());
     }
 
-    private static X509Certificate signed(
-            JcaX509v3CertificateBuilder builder, KeyFormat format, KeyPair signingKey)
+    private static X509Certificate signed(JcaX509v3CertificateBuilder builder, KeyFormat format, KeyPair signingKey)
             throws GeneralSecurityException, OperatorCreationException {
-        var signer =
-                new JcaContentSignerBuilder(KeyPem.signature(format))
-                        .build(signingKey.getPrivate());
+        var signer = new JcaContentSignerBuilder(KeyPem.signature(format)).build(signingKey.getPrivate());
         return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     }
 
     private static ExtendedKeyUsage purposes(boolean server) {
         return new ExtendedKeyUsage(
                 server
-                        ? new KeyPurposeId[] {
-                            KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
-                        }
+                        ? new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}
                         : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth});
     }
 
     private static GeneralNames subjectAltNames(List<String> names) {
-        return new GeneralNames(
-                names.stream()
-                        .map(name ->
-                                new GeneralName(
-                                        name.matches("[0-9.]+|.*:.*")
-                                                ? GeneralName.iPAddress
-                                                : GeneralName.dNSName,
-                                        name))
-                        .toArray(GeneralName[]::new));
+        return new GeneralNames(names.stream()
+                .map(name -> new GeneralName(
+                        name.matches("[0-9.]+|.*:.*") ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                .toArray(GeneralName[]::new));
     }
 
     static X509Certificate parse(String pem) throws GeneralSecurityException {
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(
-                                new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+        return (X509Certificate) CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private static String pem(X509Certificate certificate) throws Failure {

@@ -17,13 +17,13 @@ final class ClientToolSettings {
         return switch (tls) {
             case TlsMode.Off() -> List.of();
             case TlsMode.Mutual(KeyFormat _) ->
-                    List.of(
-                            "--cacert",
-                            MemberFileLayout.PKI + "/ca.pem",
-                            "--cert",
-                            MemberFileLayout.PKI + "/server.pem",
-                            "--key",
-                            MemberFileLayout.PKI + "/server-key.pem");
+                List.of(
+                        "--cacert",
+                        MemberFileLayout.PKI + "/ca.pem",
+                        "--cert",
+                        MemberFileLayout.PKI + "/server.pem",
+                        "--key",
+                        MemberFileLayout.PKI + "/server-key.pem");
         };
     }
 
@@ -44,12 +44,10 @@ final class ClientToolSettings {
 
     /** Whether the etcdctl arguments already contain the flag that corresponds to the variable. */
     static boolean isGiven(String variable, String... args) {
-        String option =
-                "--"
-                        + variable.substring("ETCDCTL_".length())
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', '-');
-        return Arrays.stream(args)
-                .anyMatch(arg -> arg.equals(option) || arg.startsWith(option + "="));
+        String option = "--"
+                + variable.substring("ETCDCTL_".length())
+                        .toLowerCase(Locale.ROOT)
+                        .replace('_', '-');
+        return Arrays.stream(args).anyMatch(arg -> arg.equals(option) || arg.startsWith(option + "="));
     }
 }

@@ -36,10 +36,7 @@ final class ClusterInstallation {
         if (!release.version().equals(spec.version())) {
             throw Failure.of(
                     Failure.Kind.USAGE,
-                    "etcd "
-                            + release.version()
-                            + " does not match the requested cluster version "
-                            + spec.version());
+                    "etcd " + release.version() + " does not match the requested cluster version " + spec.version());
         }
         try (ProgressListener.Step step =
                 progress.start("etcd " + spec.version() + ": " + spec.members() + " members")) {
@@ -74,20 +71,16 @@ final class ClusterInstallation {
         List<PlacedMember> placedMembers =
                 voting.stream().map(host -> place(spec, host, false)).toList();
         Optional<CertificateAuthority> pki = pki(spec, directory);
-        MemberInstallation installation =
-                new MemberInstallation(spec, pki, release, newToken(), timeout);
+        MemberInstallation installation = new MemberInstallation(spec, pki, release, newToken(), timeout);
         List<LabMember> all = placedMembers.stream().map(PlacedMember::member).toList();
-        Parallel.untilFailure(
-                placedMembers,
-                placed -> {
-                    installation.install(placed.host(), step);
-                    installation.begin(placed, all, MemberOptions.InitialClusterState.NEW);
-                    return placed;
-                });
+        Parallel.untilFailure(placedMembers, placed -> {
+            installation.install(placed.host(), step);
+            installation.begin(placed, all, MemberOptions.InitialClusterState.NEW);
+            return placed;
+        });
         step.now("waiting for the members");
         installation.readiness().await(placedMembers, step);
-        LabCluster cluster =
-                new LabCluster(spec, installation.token(), placedMembers, directory, pki);
+        LabCluster cluster = new LabCluster(spec, installation.token(), placedMembers, directory, pki);
         awaitHealthy(cluster, timeout);
         if (spec.learner()) {
             cluster = join(cluster, hosts.getLast(), installation, step);
@@ -97,17 +90,12 @@ final class ClusterInstallation {
     }
 
     static LabCluster addLearner(
-            LabCluster cluster,
-            LabHost host,
-            Release release,
-            ProgressListener progress,
-            Duration timeout)
+            LabCluster cluster, LabHost host, Release release, ProgressListener progress, Duration timeout)
             throws Failure, InterruptedException {
         try (ProgressListener.Step step = progress.start("etcd: learner " + host.name())) {
             MemberInstallation.clear(List.of(host));
             MemberInstallation installation =
-                    new MemberInstallation(
-                            cluster.spec(), cluster.pki(), release, cluster.token(), timeout);
+                    new MemberInstallation(cluster.spec(), cluster.pki(), release, cluster.token(), timeout);
             LabCluster extended = join(cluster, host, installation, step);
             ClusterMetadataFile.save(extended);
             step.done();
@@ -116,10 +104,7 @@ final class ClusterInstallation {
     }
 
     private static LabCluster join(
-            LabCluster cluster,
-            LabHost host,
-            MemberInstallation installation,
-            ProgressListener.Step step)
+            LabCluster cluster, LabHost host, MemberInstallation installation, ProgressListener.Step step)
             throws Failure, InterruptedException {
         step.now("adding " + host.name() + " as a learner");
         PlacedMember learner = place(cluster.spec(), host, true);
@@ -130,8 +115,7 @@ final class ClusterInstallation {
         List<LabMember> all = placedMembers.stream().map(PlacedMember::member).toList();
         installation.begin(learner, all, MemberOptions.InitialClusterState.JOINS);
         installation.readiness().await(List.of(learner), step);
-        return new LabCluster(
-                cluster.spec(), cluster.token(), placedMembers, cluster.directory(), cluster.pki());
+        return new LabCluster(cluster.spec(), cluster.token(), placedMembers, cluster.directory(), cluster.pki());
     }
 
     /**
@@ -143,12 +127,7 @@ final class ClusterInstallation {
         long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             LocalCommand.Result added =
-                    cluster.etcdctl(
-                            "member",
-                            "add",
-                            learner.name(),
-                            "--learner",
-                            "--peer-urls=" + learner.peerUrl());
+                    cluster.etcdctl("member", "add", learner.name(), "--learner", "--peer-urls=" + learner.peerUrl());
             if (added.ok()) {
                 return;
             }
@@ -164,19 +143,16 @@ final class ClusterInstallation {
      * Waits until all members agree on a leader. On a busy machine another election may follow
      * their first responses.
      */
-    private static void awaitHealthy(LabCluster cluster, Duration timeout)
-            throws Failure, InterruptedException {
+    private static void awaitHealthy(LabCluster cluster, Duration timeout) throws Failure, InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         ClusterStatus status = cluster.status();
         while (!status.isHealthy()) {
             if (System.nanoTime() > end) {
                 throw Failure.of(Failure.Kind.FAILED, "the new cluster is not healthy")
-                        .why(
-                                status.leader().isPresent()
-                                        ? "a member is not responding"
-                                        : "no leader")
-                        .evidence(
-                                status.members().stream().map(LabMemberStatus::toString).toList());
+                        .why(status.leader().isPresent() ? "a member is not responding" : "no leader")
+                        .evidence(status.members().stream()
+                                .map(LabMemberStatus::toString)
+                                .toList());
             }
             Thread.sleep(Duration.ofMillis(200));
             status = cluster.status();
@@ -184,18 +160,14 @@ final class ClusterInstallation {
     }
 
     private static PlacedMember place(ClusterSpec spec, LabHost host, boolean learner) {
-        return new PlacedMember(
-                LabMember.of(host.name(), host.address(), spec.tls(), learner), host);
+        return new PlacedMember(LabMember.of(host.name(), host.address(), spec.tls(), learner), host);
     }
 
-    private static Optional<CertificateAuthority> pki(ClusterSpec spec, Path directory)
-            throws Failure {
+    private static Optional<CertificateAuthority> pki(ClusterSpec spec, Path directory) throws Failure {
         return switch (spec.tls()) {
             case TlsMode.Off() -> Optional.empty();
             case TlsMode.Mutual(KeyFormat format) ->
-                    Optional.of(
-                            CertificateAuthority.create(
-                                    directory.resolve("pki"), format, Clock.systemUTC()));
+                Optional.of(CertificateAuthority.create(directory.resolve("pki"), format, Clock.systemUTC()));
         };
     }
 

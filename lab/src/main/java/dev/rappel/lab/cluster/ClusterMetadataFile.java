@@ -67,27 +67,19 @@ final class ClusterMetadataFile {
             List<PlacedMember> placedMembers = new ArrayList<>();
             for (JsonNode entry : root.path("hosts")) {
                 String name = entry.path("name").asText();
-                LabHost host =
-                        hosts.stream()
-                                .filter(h -> h.name().equals(name))
-                                .findFirst()
-                                .orElseThrow(() -> unreadable(file, "unknown host " + name));
+                LabHost host = hosts.stream()
+                        .filter(h -> h.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> unreadable(file, "unknown host " + name));
                 boolean learner = entry.path("learner").asBoolean();
-                placedMembers.add(
-                        new PlacedMember(
-                                LabMember.of(name, host.address(), spec.tls(), learner), host));
+                placedMembers.add(new PlacedMember(LabMember.of(name, host.address(), spec.tls(), learner), host));
             }
-            Optional<CertificateAuthority> pki =
-                    switch (spec.tls()) {
-                        case TlsMode.Off() -> Optional.empty();
-                        case TlsMode.Mutual(KeyFormat form) ->
-                                Optional.of(
-                                        CertificateAuthority.open(
-                                                directory.resolve("pki"), form, Clock.systemUTC()));
-                    };
-            return Optional.of(
-                    new LabCluster(
-                            spec, root.path("token").asText(), placedMembers, directory, pki));
+            Optional<CertificateAuthority> pki = switch (spec.tls()) {
+                case TlsMode.Off() -> Optional.empty();
+                case TlsMode.Mutual(KeyFormat form) ->
+                    Optional.of(CertificateAuthority.open(directory.resolve("pki"), form, Clock.systemUTC()));
+            };
+            return Optional.of(new LabCluster(spec, root.path("token").asText(), placedMembers, directory, pki));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw unreadable(file, String.valueOf(e.getMessage())).cause(e);
         } catch (IOException e) {
@@ -107,13 +99,12 @@ final class ClusterMetadataFile {
 
     private static ClusterSpec spec(JsonNode root) throws Failure {
         String tls = root.path("tls").asText();
-        ClusterSpec spec =
-                ClusterSpec.of(
-                                root.path("members").asInt(),
-                                EtcdVersion.parse(root.path("version").asText()))
-                        .style(ConfigStyle.of(root.path("config").asText()))
-                        .tls(tls.equals("off") ? TlsMode.off() : TlsMode.mutual(KeyFormat.of(tls)))
-                        .restart(RestartPolicy.valueOf(root.path("restart").asText()));
+        ClusterSpec spec = ClusterSpec.of(
+                        root.path("members").asInt(),
+                        EtcdVersion.parse(root.path("version").asText()))
+                .style(ConfigStyle.of(root.path("config").asText()))
+                .tls(tls.equals("off") ? TlsMode.off() : TlsMode.mutual(KeyFormat.of(tls)))
+                .restart(RestartPolicy.valueOf(root.path("restart").asText()));
         spec = root.path("separateWal").asBoolean() ? spec.withSeparateWal() : spec;
         spec = root.path("learner").asBoolean() ? spec.withLearner() : spec;
         for (var flag : root.path("flags").properties()) {
@@ -130,8 +121,6 @@ final class ClusterMetadataFile {
     }
 
     private static Failure unreadable(Path file, String why) {
-        return Failure.of(Failure.Kind.FAILED, "cannot use " + file)
-                .why(why)
-                .help("rappel lab down, then up");
+        return Failure.of(Failure.Kind.FAILED, "cannot use " + file).why(why).help("rappel lab down, then up");
     }
 }

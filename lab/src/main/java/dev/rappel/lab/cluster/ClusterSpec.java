@@ -36,25 +36,24 @@ public record ClusterSpec(
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9._:/,=@+*\\[\\]-]*");
 
     /** Options that the lab sets itself and that cannot be overridden. */
-    private static final Set<String> RESERVED_FLAGS =
-            Set.of(
-                    "config-file",
-                    "name",
-                    "data-dir",
-                    "wal-dir",
-                    "listen-peer-urls",
-                    "listen-client-urls",
-                    "initial-advertise-peer-urls",
-                    "advertise-client-urls",
-                    "initial-cluster",
-                    "initial-cluster-state",
-                    "initial-cluster-token",
-                    "cert-file",
-                    "key-file",
-                    "trusted-ca-file",
-                    "peer-cert-file",
-                    "peer-key-file",
-                    "peer-trusted-ca-file");
+    private static final Set<String> RESERVED_FLAGS = Set.of(
+            "config-file",
+            "name",
+            "data-dir",
+            "wal-dir",
+            "listen-peer-urls",
+            "listen-client-urls",
+            "initial-advertise-peer-urls",
+            "advertise-client-urls",
+            "initial-cluster",
+            "initial-cluster-state",
+            "initial-cluster-token",
+            "cert-file",
+            "key-file",
+            "trusted-ca-file",
+            "peer-cert-file",
+            "peer-key-file",
+            "peer-trusted-ca-file");
 
     private static final Pattern FLAG = Pattern.compile("[a-z0-9][a-z0-9-]*");
     private static final Pattern VARIABLE = Pattern.compile("[A-Z_][A-Z0-9_]*");
@@ -74,9 +73,7 @@ public record ClusterSpec(
      */
     public static ClusterSpec of(int members, EtcdVersion version) throws Failure {
         if (members != 1 && members != 3 && members != 5) {
-            throw Failure.of(
-                            Failure.Kind.USAGE,
-                            "cannot create a cluster of " + members + " members")
+            throw Failure.of(Failure.Kind.USAGE, "cannot create a cluster of " + members + " members")
                     .why(
                             members < 1 || members > 5
                                     ? "the lab supports clusters of 1, 3 or 5 members"
@@ -96,28 +93,23 @@ public record ClusterSpec(
     }
 
     public ClusterSpec tls(TlsMode tls) {
-        return new ClusterSpec(
-                members, version, tls, style, separateWal, learner, restart, flags, environment);
+        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, flags, environment);
     }
 
     public ClusterSpec style(ConfigStyle style) {
-        return new ClusterSpec(
-                members, version, tls, style, separateWal, learner, restart, flags, environment);
+        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, flags, environment);
     }
 
     public ClusterSpec withSeparateWal() {
-        return new ClusterSpec(
-                members, version, tls, style, true, learner, restart, flags, environment);
+        return new ClusterSpec(members, version, tls, style, true, learner, restart, flags, environment);
     }
 
     public ClusterSpec withLearner() {
-        return new ClusterSpec(
-                members, version, tls, style, separateWal, true, restart, flags, environment);
+        return new ClusterSpec(members, version, tls, style, separateWal, true, restart, flags, environment);
     }
 
     public ClusterSpec restart(RestartPolicy restart) {
-        return new ClusterSpec(
-                members, version, tls, style, separateWal, learner, restart, flags, environment);
+        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, flags, environment);
     }
 
     /** Sets the number of applied log entries between raft snapshots. */
@@ -137,8 +129,7 @@ public record ClusterSpec(
         }
         Map<String, String> more = new LinkedHashMap<>(flags);
         more.put(name, value);
-        return new ClusterSpec(
-                members, version, tls, style, separateWal, learner, restart, more, environment);
+        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, more, environment);
     }
 
     /**
@@ -149,8 +140,7 @@ public record ClusterSpec(
         check(VALUE, value, "value of the variable " + name);
         Map<String, String> more = new LinkedHashMap<>(environment);
         more.put(name, value);
-        return new ClusterSpec(
-                members, version, tls, style, separateWal, learner, restart, flags, more);
+        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, flags, more);
     }
 
     /** Returns the number of hosts required. */

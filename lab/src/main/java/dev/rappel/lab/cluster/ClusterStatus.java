@@ -11,11 +11,10 @@ public record ClusterStatus(List<LabMemberStatus> members) {
 
     /** Returns the leader if exactly one member claims leadership. */
     public Optional<LabMember> leader() {
-        List<LabMember> leaders =
-                members.stream()
-                        .filter(LabMemberStatus::leads)
-                        .map(LabMemberStatus::member)
-                        .toList();
+        List<LabMember> leaders = members.stream()
+                .filter(LabMemberStatus::leads)
+                .map(LabMemberStatus::member)
+                .toList();
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
 
@@ -30,9 +29,7 @@ public record ClusterStatus(List<LabMemberStatus> members) {
      */
     public boolean settled() {
         return isHealthy()
-                && members.stream()
-                        .flatMap(member -> member.answer().stream())
-                        .allMatch(ClusterStatus::settled);
+                && members.stream().flatMap(member -> member.answer().stream()).allMatch(ClusterStatus::settled);
     }
 
     private static boolean settled(LabMemberStatus.Answer answer) {

@@ -57,10 +57,7 @@ public enum ConfigStyle {
             }
         }
         throw Failure.of(Failure.Kind.USAGE, "unknown configuration style '" + word + "'")
-                .help(
-                        "use one of: "
-                                + Arrays.stream(values())
-                                        .map(ConfigStyle::word)
-                                        .collect(Collectors.joining(", ")));
+                .help("use one of: "
+                        + Arrays.stream(values()).map(ConfigStyle::word).collect(Collectors.joining(", ")));
     }
 }

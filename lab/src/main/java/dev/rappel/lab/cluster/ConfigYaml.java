@@ -18,15 +18,14 @@ final class ConfigYaml {
             Set.of("name", "initial-cluster-token", "auto-compaction-retention");
 
     private static final Set<String> LISTS = Set.of("log-outputs", "cipher-suites");
-    private static final Set<String> TRANSPORT =
-            Set.of(
-                    "cert-file",
-                    "key-file",
-                    "client-cert-file",
-                    "client-key-file",
-                    "client-cert-auth",
-                    "trusted-ca-file",
-                    "auto-tls");
+    private static final Set<String> TRANSPORT = Set.of(
+            "cert-file",
+            "key-file",
+            "client-cert-file",
+            "client-key-file",
+            "client-cert-auth",
+            "trusted-ca-file",
+            "auto-tls");
     private static final Pattern DURATION = Pattern.compile("(\\d+)(h|m|s|ms|us|ns)");
     private static final Pattern NUMBER_OR_BOOLEAN = Pattern.compile("-?\\d+|true|false");
 
@@ -79,15 +78,14 @@ final class ConfigYaml {
     }
 
     private static String nanoseconds(String count, String unit) {
-        long nanosPerUnit =
-                switch (unit) {
-                    case "h" -> 3_600_000_000_000L;
-                    case "m" -> 60_000_000_000L;
-                    case "s" -> 1_000_000_000L;
-                    case "ms" -> 1_000_000L;
-                    case "us" -> 1_000L;
-                    default -> 1L;
-                };
+        long nanosPerUnit = switch (unit) {
+            case "h" -> 3_600_000_000_000L;
+            case "m" -> 60_000_000_000L;
+            case "s" -> 1_000_000_000L;
+            case "ms" -> 1_000_000L;
+            case "us" -> 1_000L;
+            default -> 1L;
+        };
         return new BigDecimal(count).multiply(BigDecimal.valueOf(nanosPerUnit)).toPlainString();
     }
 }

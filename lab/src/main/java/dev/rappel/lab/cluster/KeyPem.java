@@ -54,9 +54,9 @@ final class KeyPem {
             return switch (format) {
                 case PKCS8 -> pem("PRIVATE KEY", key.getEncoded());
                 case PKCS1 ->
-                        pem(
-                                "RSA PRIVATE KEY",
-                                info.parsePrivateKey().toASN1Primitive().getEncoded());
+                    pem(
+                            "RSA PRIVATE KEY",
+                            info.parsePrivateKey().toASN1Primitive().getEncoded());
                 case SEC1 -> pem("EC PRIVATE KEY", sec1(info, pair).getEncoded());
             };
         } catch (IOException e) {
@@ -65,8 +65,7 @@ final class KeyPem {
     }
 
     static String pem(String label, byte[] der) {
-        return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-                .formatted(label, LINES.encodeToString(der), label);
+        return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, LINES.encodeToString(der), label);
     }
 
     /**

@@ -28,11 +28,7 @@ public final class LabCluster {
     private final Optional<CertificateAuthority> pki;
 
     LabCluster(
-            ClusterSpec spec,
-            String token,
-            List<PlacedMember> seats,
-            Path folder,
-            Optional<CertificateAuthority> pki) {
+            ClusterSpec spec, String token, List<PlacedMember> seats, Path folder, Optional<CertificateAuthority> pki) {
         this.spec = spec;
         this.token = token;
         this.placedMembers = List.copyOf(seats);
@@ -42,11 +38,7 @@ public final class LabCluster {
 
     /** Starts a cluster with a startup timeout of one minute. */
     public static LabCluster start(
-            ClusterSpec spec,
-            List<LabHost> hosts,
-            Release release,
-            Path folder,
-            ProgressListener progress)
+            ClusterSpec spec, List<LabHost> hosts, Release release, Path folder, ProgressListener progress)
             throws Failure, InterruptedException {
         return start(spec, hosts, release, folder, progress, STARTUP_TIMEOUT);
     }
@@ -106,13 +98,12 @@ public final class LabCluster {
         List<String> urls = members().stream().map(LabMember::clientUrl).toList();
         List<String> arguments = new ArrayList<>();
         arguments.add("env");
-        ClientToolSettings.etcdctl(spec.tls(), urls)
-                .forEach((variable, value) -> {
-                    // Some etcdctl versions reject an option that is set by both flag and variable.
-                    if (!ClientToolSettings.isGiven(variable, args)) {
-                        arguments.add(variable + "=" + value);
-                    }
-                });
+        ClientToolSettings.etcdctl(spec.tls(), urls).forEach((variable, value) -> {
+            // Some etcdctl versions reject an option that is set by both flag and variable.
+            if (!ClientToolSettings.isGiven(variable, args)) {
+                arguments.add(variable + "=" + value);
+            }
+        });
         arguments.add(MemberFileLayout.of(spec.style()).binDir() + "/etcdctl");
         arguments.addAll(List.of(args));
         return firstActive().host().exec("exec \"$@\"", arguments.toArray(String[]::new));
@@ -120,8 +111,7 @@ public final class LabCluster {
 
     /** Queries all members. Unresponsive members are included in the result. */
     public ClusterStatus status() throws Failure, InterruptedException {
-        return new ClusterStatus(
-                Parallel.untilFailure(placedMembers, placed -> MemberProbe.query(placed, spec)));
+        return new ClusterStatus(Parallel.untilFailure(placedMembers, placed -> MemberProbe.query(placed, spec)));
     }
 
     /**
@@ -163,8 +153,7 @@ public final class LabCluster {
                     "systemctl disable --now etcd && rm /etc/systemd/system/etcd.service"
                             + " && systemctl daemon-reload");
             MemberInstallation installation =
-                    new MemberInstallation(
-                            spec.style(ConfigStyle.KUBEADM), pki, release, token, STARTUP_TIMEOUT);
+                    new MemberInstallation(spec.style(ConfigStyle.KUBEADM), pki, release, token, STARTUP_TIMEOUT);
             installation.install(placed.host(), step);
             installation.begin(placed, members(), MemberOptions.InitialClusterState.JOINS);
             installation.readiness().await(List.of(placed), step);
@@ -174,8 +163,7 @@ public final class LabCluster {
 
     /** Stops every member, keeping its data. */
     public void stop() throws Failure, InterruptedException {
-        Parallel.untilFailure(
-                placedMembers, placed -> placed.expect("stopping etcd", "systemctl stop etcd"));
+        Parallel.untilFailure(placedMembers, placed -> placed.expect("stopping etcd", "systemctl stop etcd"));
     }
 
     /** Starts every member and waits until all respond. */
@@ -183,11 +171,8 @@ public final class LabCluster {
         Parallel.untilFailure(
                 placedMembers,
                 placed ->
-                        placed.expect(
-                                "starting etcd",
-                                "systemctl reset-failed etcd; systemctl start --no-block etcd"));
-        try (ProgressListener.Step step =
-                progress.start("etcd: " + placedMembers.size() + " members starting")) {
+                        placed.expect("starting etcd", "systemctl reset-failed etcd; systemctl start --no-block etcd"));
+        try (ProgressListener.Step step = progress.start("etcd: " + placedMembers.size() + " members starting")) {
             new ReadinessCheck(Optional.empty(), spec.tls(), STARTUP_TIMEOUT).await(placedMembers, step);
             step.done();
         }
@@ -201,13 +186,14 @@ public final class LabCluster {
 
     /** Removes etcd from the hosts, regardless of who installed it. */
     public static void wipe(List<LabHost> hosts) throws Failure, InterruptedException {
-        Parallel.untilFailure(
-                hosts, host -> host.exec(LabMemberScripts.CLEAR + LabMemberScripts.FORGET));
+        Parallel.untilFailure(hosts, host -> host.exec(LabMemberScripts.CLEAR + LabMemberScripts.FORGET));
     }
 
     /** Returns the inventory variables of each member. */
     public List<MemberVariables> vars() {
-        return placedMembers.stream().map(placed -> MemberVariables.of(placed.member(), spec)).toList();
+        return placedMembers.stream()
+                .map(placed -> MemberVariables.of(placed.member(), spec))
+                .toList();
     }
 
     String token() {
@@ -226,15 +212,11 @@ public final class LabCluster {
         return placedMembers.stream()
                 .filter(placed -> placed.member().name().equals(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        Failure.of(Failure.Kind.USAGE, "the cluster has no member '" + name + "'")
-                                .help(
-                                        "members: "
-                                                + String.join(
-                                                        ", ",
-                                                        members().stream()
-                                                                .map(LabMember::name)
-                                                                .toList())));
+                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "the cluster has no member '" + name + "'")
+                        .help("members: "
+                                + String.join(
+                                        ", ",
+                                        members().stream().map(LabMember::name).toList())));
     }
 
     private PlacedMember firstActive() throws Failure, InterruptedException {

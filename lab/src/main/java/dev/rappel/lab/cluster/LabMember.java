@@ -7,8 +7,7 @@ package dev.rappel.lab.cluster;
  * @param address the host's IP address
  * @param learner whether it was added as a learner
  */
-public record LabMember(
-        String name, String address, String clientUrl, String peerUrl, boolean learner) {
+public record LabMember(String name, String address, String clientUrl, String peerUrl, boolean learner) {
     /** The client port, on which every member also listens at 127.0.0.1. */
     public static final int CLIENT_PORT = 2379;
 

@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
  */
 final class MemberConfigFiles {
     /** The options that the RHEL and Fedora wrapper passes as flags. */
-    private static final Set<String> WRAPPER_FLAGS =
-            Set.of("name", "data-dir", "listen-client-urls");
+    private static final Set<String> WRAPPER_FLAGS = Set.of("name", "data-dir", "listen-client-urls");
 
     private final ClusterSpec spec;
     private final MemberFileLayout layout;
@@ -41,28 +40,22 @@ final class MemberConfigFiles {
 
     private List<InstalledFile> flags() {
         return List.of(
-                unit(
-                        """
-                        [Unit]
-                        Description=etcd
-                        After=network-online.target
-                        Wants=network-online.target
+                unit("""
+                    [Unit]
+                    Description=etcd
+                    After=network-online.target
+                    Wants=network-online.target
 
-                        [Service]
-                        Type=notify
-                        User=etcd
-                        %sExecStart=%s %s
-                        Restart=%s
-                        LimitNOFILE=40000
+                    [Service]
+                    Type=notify
+                    User=etcd
+                    %sExecStart=%s %s
+                    Restart=%s
+                    LimitNOFILE=40000
 
-                        [Install]
-                        WantedBy=multi-user.target
-                        """
-                                .formatted(
-                                        environmentLines(),
-                                        layout.etcd(),
-                                        arguments(options, " \\\n  "),
-                                        restart())));
+                    [Install]
+                    WantedBy=multi-user.target
+                    """.formatted(environmentLines(), layout.etcd(), arguments(options, " \\\n  "), restart())));
     }
 
     /** The unit is a verbatim copy from etcd-server 3.4.23-4, except for {@code Restart=}. */
@@ -74,36 +67,32 @@ final class MemberConfigFiles {
         variables.put("ETCD_DATA_DIR", arguments.remove("data-dir"));
         variables.put("DAEMON_ARGS", arguments(arguments, " "));
         variables.putAll(spec.environment());
-        return List.of(
-                InstalledFile.ofRoot("/etc/default/etcd", quoted(variables)),
-                unit(
-                        """
-                        [Unit]
-                        Description=etcd - highly-available key value store
-                        Documentation=https://etcd.io/docs
-                        Documentation=man:etcd
-                        After=network.target
-                        Wants=network-online.target
+        return List.of(InstalledFile.ofRoot("/etc/default/etcd", quoted(variables)), unit("""
+            [Unit]
+            Description=etcd - highly-available key value store
+            Documentation=https://etcd.io/docs
+            Documentation=man:etcd
+            After=network.target
+            Wants=network-online.target
 
-                        [Service]
-                        Environment=DAEMON_ARGS=
-                        Environment=ETCD_NAME=%%H
-                        Environment=ETCD_DATA_DIR=/var/lib/etcd/default
-                        EnvironmentFile=-/etc/default/%%p
-                        Type=notify
-                        User=etcd
-                        PermissionsStartOnly=true
-                        #ExecStart=/bin/sh -c "GOMAXPROCS=$(nproc) /usr/bin/etcd $DAEMON_ARGS"
-                        ExecStart=/usr/bin/etcd $DAEMON_ARGS
-                        Restart=%s
-                        #RestartSec=10s
-                        LimitNOFILE=65536
+            [Service]
+            Environment=DAEMON_ARGS=
+            Environment=ETCD_NAME=%%H
+            Environment=ETCD_DATA_DIR=/var/lib/etcd/default
+            EnvironmentFile=-/etc/default/%%p
+            Type=notify
+            User=etcd
+            PermissionsStartOnly=true
+            #ExecStart=/bin/sh -c "GOMAXPROCS=$(nproc) /usr/bin/etcd $DAEMON_ARGS"
+            ExecStart=/usr/bin/etcd $DAEMON_ARGS
+            Restart=%s
+            #RestartSec=10s
+            LimitNOFILE=65536
 
-                        [Install]
-                        WantedBy=multi-user.target
-                        Alias=etcd2.service
-                        """
-                                .formatted(restart())));
+            [Install]
+            WantedBy=multi-user.target
+            Alias=etcd2.service
+            """.formatted(restart())));
     }
 
     private List<InstalledFile> env() {
@@ -122,53 +111,45 @@ final class MemberConfigFiles {
         return List.of(
                 InstalledFile.ofRoot(
                         "/etc/etcd.env",
-                        "# Environment file for etcd v"
-                                + spec.version()
-                                + "\n"
-                                + joined(variables, "%s=%s\n")),
-                unit(
-                        """
-                        [Unit]
-                        Description=etcd
-                        After=network.target
+                        "# Environment file for etcd v" + spec.version() + "\n" + joined(variables, "%s=%s\n")),
+                unit("""
+                    [Unit]
+                    Description=etcd
+                    After=network.target
 
-                        [Service]
-                        Type=notify
-                        User=root
-                        EnvironmentFile=/etc/etcd.env
-                        ExecStart=/usr/local/bin/etcd
-                        NotifyAccess=all
-                        Restart=%s
-                        RestartSec=10s
-                        LimitNOFILE=40000
+                    [Service]
+                    Type=notify
+                    User=root
+                    EnvironmentFile=/etc/etcd.env
+                    ExecStart=/usr/local/bin/etcd
+                    NotifyAccess=all
+                    Restart=%s
+                    RestartSec=10s
+                    LimitNOFILE=40000
 
-                        [Install]
-                        WantedBy=multi-user.target
-                        """
-                                .formatted(restart())));
+                    [Install]
+                    WantedBy=multi-user.target
+                    """.formatted(restart())));
     }
 
     private List<InstalledFile> file() {
-        return List.of(
-                InstalledFile.ofRoot("/etc/etcd/etcd.conf.yml", ConfigYaml.of(options)),
-                unit(
-                        """
-                        [Unit]
-                        Description=etcd
-                        After=network-online.target
-                        Wants=network-online.target
+        return List.of(InstalledFile.ofRoot("/etc/etcd/etcd.conf.yml", ConfigYaml.of(options)), unit("""
+            [Unit]
+            Description=etcd
+            After=network-online.target
+            Wants=network-online.target
 
-                        [Service]
-                        Type=notify
-                        User=etcd
-                        %sExecStart=%s --config-file /etc/etcd/etcd.conf.yml
-                        Restart=%s
-                        LimitNOFILE=65536
+            [Service]
+            Type=notify
+            User=etcd
+            %sExecStart=%s --config-file /etc/etcd/etcd.conf.yml
+            Restart=%s
+            LimitNOFILE=65536
 
-                        [Install]
-                        WantedBy=multi-user.target
-                        """
-                                .formatted(environmentLines(), layout.etcd(), restart())));
+            [Install]
+            WantedBy=multi-user.target
+            """.formatted(
+                        environmentLines(), layout.etcd(), restart())));
     }
 
     private List<InstalledFile> wrapper() {
@@ -178,31 +159,27 @@ final class MemberConfigFiles {
         others.keySet().removeAll(WRAPPER_FLAGS);
         Map<String, String> variables = variables(others);
         variables.putAll(spec.environment());
-        return List.of(
-                InstalledFile.ofRoot("/etc/etcd/etcd.conf", quoted(variables)),
-                unit(
-                        """
-                        [Unit]
-                        Description=Etcd Server
-                        After=network.target
-                        After=network-online.target
-                        Wants=network-online.target
+        return List.of(InstalledFile.ofRoot("/etc/etcd/etcd.conf", quoted(variables)), unit("""
+            [Unit]
+            Description=Etcd Server
+            After=network.target
+            After=network-online.target
+            Wants=network-online.target
 
-                        [Service]
-                        Type=notify
-                        WorkingDirectory=/var/lib/etcd/
-                        EnvironmentFile=-/etc/etcd/etcd.conf
-                        User=etcd
-                        # set GOMAXPROCS to number of processors
-                        ExecStart=/bin/bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd %s"
-                        Restart=%s
-                        LimitNOFILE=65536
+            [Service]
+            Type=notify
+            WorkingDirectory=/var/lib/etcd/
+            EnvironmentFile=-/etc/etcd/etcd.conf
+            User=etcd
+            # set GOMAXPROCS to number of processors
+            ExecStart=/bin/bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd %s"
+            Restart=%s
+            LimitNOFILE=65536
 
-                        [Install]
-                        WantedBy=multi-user.target
-                        """
-                                .formatted(
-                                        joined(arguments, "--%s=\\\"%s\\\" ").strip(), restart())));
+            [Install]
+            WantedBy=multi-user.target
+            """.formatted(
+                        joined(arguments, "--%s=\\\"%s\\\" ").strip(), restart())));
     }
 
     /** The unit is contrib/systemd/etcd.service of etcd itself, as packages install it. */
@@ -220,46 +197,37 @@ final class MemberConfigFiles {
         variables.putAll(spec.environment());
         String folder = "/etc/systemd/system/" + MemberFileLayout.UNIT + ".d/";
         List<InstalledFile> files = new ArrayList<>();
-        files.add(
-                InstalledFile.ofRoot(
-                        folder + "10-member.conf",
-                        "[Service]\n" + joined(variables, "Environment=\"%s=%s\"\n")));
-        files.add(
-                InstalledFile.ofRoot(
-                        folder + "20-exec.conf",
-                        """
-                        [Service]
-                        ExecStart=
-                        ExecStart=%s %s
-                        """
-                                .formatted(layout.etcd(), arguments(arguments, " \\\n  "))));
+        files.add(InstalledFile.ofRoot(
+                folder + "10-member.conf", "[Service]\n" + joined(variables, "Environment=\"%s=%s\"\n")));
+        files.add(InstalledFile.ofRoot(
+                folder + "20-exec.conf", """
+                    [Service]
+                    ExecStart=
+                    ExecStart=%s %s
+                    """.formatted(layout.etcd(), arguments(arguments, " \\\n  "))));
         if (spec.restart() != RestartPolicy.OF_STYLE) {
-            files.add(
-                    InstalledFile.ofRoot(
-                            folder + "30-restart.conf", "[Service]\nRestart=" + restart() + "\n"));
+            files.add(InstalledFile.ofRoot(folder + "30-restart.conf", "[Service]\nRestart=" + restart() + "\n"));
         }
-        files.add(
-                unit(
-                        """
-                        [Unit]
-                        Description=etcd key-value store
-                        Documentation=https://github.com/etcd-io/etcd
-                        After=network-online.target local-fs.target remote-fs.target time-sync.target
-                        Wants=network-online.target local-fs.target remote-fs.target time-sync.target
+        files.add(unit("""
+            [Unit]
+            Description=etcd key-value store
+            Documentation=https://github.com/etcd-io/etcd
+            After=network-online.target local-fs.target remote-fs.target time-sync.target
+            Wants=network-online.target local-fs.target remote-fs.target time-sync.target
 
-                        [Service]
-                        User=etcd
-                        Type=notify
-                        Environment=ETCD_DATA_DIR=/var/lib/etcd
-                        Environment=ETCD_NAME=%m
-                        ExecStart=/usr/bin/etcd
-                        Restart=always
-                        RestartSec=10s
-                        LimitNOFILE=40000
+            [Service]
+            User=etcd
+            Type=notify
+            Environment=ETCD_DATA_DIR=/var/lib/etcd
+            Environment=ETCD_NAME=%m
+            ExecStart=/usr/bin/etcd
+            Restart=always
+            RestartSec=10s
+            LimitNOFILE=40000
 
-                        [Install]
-                        WantedBy=multi-user.target
-                        """));
+            [Install]
+            WantedBy=multi-user.target
+            """));
         return files;
     }
 

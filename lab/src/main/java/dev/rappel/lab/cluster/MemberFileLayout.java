@@ -24,24 +24,15 @@ record MemberFileLayout(String binDir, String user, String unitFile, String data
 
     static MemberFileLayout of(ConfigStyle style) {
         return switch (style) {
-            case FLAGS, FILE ->
-                    new MemberFileLayout("/usr/local/bin", "etcd", ADMIN_UNIT, "/var/lib/etcd");
-            case DEBIAN ->
-                    new MemberFileLayout("/usr/bin", "etcd", PACKAGE_UNIT, "/var/lib/etcd/default");
+            case FLAGS, FILE -> new MemberFileLayout("/usr/local/bin", "etcd", ADMIN_UNIT, "/var/lib/etcd");
+            case DEBIAN -> new MemberFileLayout("/usr/bin", "etcd", PACKAGE_UNIT, "/var/lib/etcd/default");
             case ENV -> new MemberFileLayout("/usr/local/bin", "root", ADMIN_UNIT, "/var/lib/etcd");
-            case WRAPPER ->
-                    new MemberFileLayout(
-                            "/usr/bin", "etcd", PACKAGE_UNIT, "/var/lib/etcd/default.etcd");
+            case WRAPPER -> new MemberFileLayout("/usr/bin", "etcd", PACKAGE_UNIT, "/var/lib/etcd/default.etcd");
             case KUBEADM ->
-                    // The member runs the binaries in the image; the lab uses these copies to query
-                    // it.
-                    new MemberFileLayout(
-                            "/opt/rappel-lab",
-                            "root",
-                            "/etc/kubernetes/manifests/etcd.yaml",
-                            "/var/lib/etcd");
-            case DROPIN ->
-                    new MemberFileLayout("/usr/local/bin", "etcd", PACKAGE_UNIT, "/var/lib/etcd");
+                // The member runs the binaries in the image; the lab uses these copies to query
+                // it.
+                new MemberFileLayout("/opt/rappel-lab", "root", "/etc/kubernetes/manifests/etcd.yaml", "/var/lib/etcd");
+            case DROPIN -> new MemberFileLayout("/usr/local/bin", "etcd", PACKAGE_UNIT, "/var/lib/etcd");
         };
     }
 

@@ -17,30 +17,22 @@ import java.util.Optional;
 
 /** Installs members on hosts: removes any previous installation, installs, starts and waits. */
 record MemberInstallation(
-        ClusterSpec spec,
-        Optional<CertificateAuthority> pki,
-        Release release,
-        String token,
-        Duration timeout) {
+        ClusterSpec spec, Optional<CertificateAuthority> pki, Release release, String token, Duration timeout) {
     /**
      * Removes etcd from all hosts. This must finish before any member starts, or it could reach an
      * old member and fail with "has already been bootstrapped".
      */
     static void clear(List<LabHost> hosts) throws Failure, InterruptedException {
-        Parallel.untilFailure(
-                hosts,
-                host -> {
-                    LocalCommand.Result result = host.exec(LabMemberScripts.CLEAR);
-                    if (!result.ok()) {
-                        throw Failure.of(
-                                        Failure.Kind.FAILED,
-                                        host.name() + " cannot become a member")
-                                .why("another process is still listening on port 2379 or 2380")
-                                .help("reset the host: rappel lab down, then up")
-                                .evidence(result.lastLines(5));
-                    }
-                    return host;
-                });
+        Parallel.untilFailure(hosts, host -> {
+            LocalCommand.Result result = host.exec(LabMemberScripts.CLEAR);
+            if (!result.ok()) {
+                throw Failure.of(Failure.Kind.FAILED, host.name() + " cannot become a member")
+                        .why("another process is still listening on port 2379 or 2380")
+                        .help("reset the host: rappel lab down, then up")
+                        .evidence(result.lastLines(5));
+            }
+            return host;
+        });
     }
 
     /** Installs the files that are identical for all members. */
@@ -58,10 +50,12 @@ record MemberInstallation(
     private void copyBinaries(LabHost host) throws Failure, InterruptedException {
         List<String> args = new ArrayList<>();
         args.addAll(List.of("sh", "-c", PACK_INTO, "sh", host.container()));
-        args.addAll(List.of(LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).binDir()));
+        args.addAll(List.of(
+                LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).binDir()));
         args.addAll(List.of(release.folder().toString(), "etcd", "etcdctl"));
         release.etcdutl().ifPresent(_ -> args.add("etcdutl"));
-        LocalCommand.Result result = LocalCommand.of(args).within(Duration.ofMinutes(2)).run();
+        LocalCommand.Result result =
+                LocalCommand.of(args).within(Duration.ofMinutes(2)).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot copy etcd to host " + host.name())
                     .why(String.join(" ", result.lastLines(1)));
@@ -71,13 +65,12 @@ record MemberInstallation(
     /** The directory where kubeadm looks for an existing CA before generating one. */
     private static final String KUBEADM_PKI = "/etc/kubernetes/pki/etcd/";
 
-    private static final String PACK_INTO =
-            """
-            container=$1 unpack=$2 programs=$3 folder=$4
-            shift 4
-            tar -c -f - --mode=0755 -C "$folder" "$@" |
-              docker exec -i "$container" sh -c "$unpack" sh "$programs"
-            """;
+    private static final String PACK_INTO = """
+        container=$1 unpack=$2 programs=$3 folder=$4
+        shift 4
+        tar -c -f - --mode=0755 -C "$folder" "$@" |
+          docker exec -i "$container" sh -c "$unpack" sh "$programs"
+        """;
 
     /**
      * Writes the member's files and starts its unit without waiting.
@@ -90,8 +83,7 @@ record MemberInstallation(
         List<InstalledFile> files = new ArrayList<>(certificates(placed));
         files.addAll(MemberConfigFiles.of(spec, options));
         if (spec.style() == ConfigStyle.KUBEADM) {
-            new KubeadmEtcdHost(placed.host())
-                    .start(release, InstalledFileArchive.of(files), kubeadm(options));
+            new KubeadmEtcdHost(placed.host()).start(release, InstalledFileArchive.of(files), kubeadm(options));
             return;
         }
         List<String> arguments = new ArrayList<>();
@@ -100,11 +92,7 @@ record MemberInstallation(
         if (spec.separateWal()) {
             arguments.add(MemberFileLayout.WAL_HOME);
         }
-        placed.expect(
-                "installing etcd",
-                LabMemberScripts.START,
-                InstalledFileArchive.of(files),
-                arguments);
+        placed.expect("installing etcd", LabMemberScripts.START, InstalledFileArchive.of(files), arguments);
     }
 
     /** Returns the options that kubeadm cannot derive, plus those from the spec. */
@@ -124,25 +112,19 @@ record MemberInstallation(
         String name = placed.member().name();
         List<String> names = List.of(placed.member().address(), "127.0.0.1", "localhost", name);
         List<InstalledFile> files = new ArrayList<>();
-        files.add(InstalledFile.ofRoot(MemberFileLayout.PKI + "/ca.pem", pki.get().caText()));
+        files.add(
+                InstalledFile.ofRoot(MemberFileLayout.PKI + "/ca.pem", pki.get().caText()));
         if (spec.style() == ConfigStyle.KUBEADM) {
             files.add(InstalledFile.ofRoot(KUBEADM_PKI + "ca.crt", pki.get().caText()));
-            files.add(
-                    new InstalledFile(KUBEADM_PKI + "ca.key", "0600", "root", pki.get().keyText()));
+            files.add(new InstalledFile(
+                    KUBEADM_PKI + "ca.key", "0600", "root", pki.get().keyText()));
         }
         // Two certificates share one key, as in kubespray, because generating RSA keys is slow.
         KeyPair key = pki.get().newKey();
         for (String end : List.of("server", "peer")) {
             CertificateAuthority.Identity identity = pki.get().issue(name, names, key);
-            files.add(
-                    InstalledFile.ofRoot(
-                            MemberFileLayout.PKI + "/" + end + ".pem", identity.certificate()));
-            files.add(
-                    new InstalledFile(
-                            MemberFileLayout.PKI + "/" + end + "-key.pem",
-                            "0600",
-                            user,
-                            identity.key()));
+            files.add(InstalledFile.ofRoot(MemberFileLayout.PKI + "/" + end + ".pem", identity.certificate()));
+            files.add(new InstalledFile(MemberFileLayout.PKI + "/" + end + "-key.pem", "0600", user, identity.key()));
         }
         return files;
     }

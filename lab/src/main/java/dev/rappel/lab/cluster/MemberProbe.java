@@ -19,15 +19,13 @@ final class MemberProbe {
     private static final String ACTIVE = "systemctl is-active etcd kubelet | sort | head -n 1\n";
 
     /** Prints three lines: the unit state, the /version response and etcdctl's endpoint status. */
-    private static final String SCRIPT =
-            ACTIVE
-                    + """
-                    url=$1 programs=$2
-                    shift 2
-                    version=$(curl --silent --fail --max-time 2 "$@" "$url/version")
-                    printf '%s\\n' "$version"
-                    [ -n "$version" ] || exit 0
-                    """;
+    private static final String SCRIPT = ACTIVE + """
+        url=$1 programs=$2
+        shift 2
+        version=$(curl --silent --fail --max-time 2 "$@" "$url/version")
+        printf '%s\\n' "$version"
+        [ -n "$version" ] || exit 0
+        """;
 
     private MemberProbe() {}
 
@@ -50,22 +48,17 @@ final class MemberProbe {
         ClientToolSettings.etcdctl(spec.tls(), List.of(placed.member().clientUrl()))
                 .forEach((k, v) -> script.append("export %s='%s'\n".formatted(k, v)));
         script.append(
-                "\"$programs/etcdctl\" endpoint status --write-out=json"
-                        + " --dial-timeout=2s --command-timeout=2s\n");
+                "\"$programs/etcdctl\" endpoint status --write-out=json" + " --dial-timeout=2s --command-timeout=2s\n");
         List<String> lines;
         try {
-            LocalCommand.Result result =
-                    placed.host().exec(script.toString(), arguments.toArray(String[]::new));
+            LocalCommand.Result result = placed.host().exec(script.toString(), arguments.toArray(String[]::new));
             lines = result.out().lines().toList();
         } catch (Failure e) {
             lines = List.of();
         }
-        String unit =
-                lines.isEmpty() || lines.getFirst().isBlank() ? "unreachable" : lines.getFirst();
+        String unit = lines.isEmpty() || lines.getFirst().isBlank() ? "unreachable" : lines.getFirst();
         return new LabMemberStatus(
-                placed.member(),
-                unit,
-                lines.size() < 3 ? Optional.empty() : answer(lines.get(1), lines.get(2)));
+                placed.member(), unit, lines.size() < 3 ? Optional.empty() : answer(lines.get(1), lines.get(2)));
     }
 
     static Optional<LabMemberStatus.Answer> answer(String version, String status) {
@@ -77,19 +70,18 @@ final class MemberProbe {
                 return Optional.empty();
             }
             String id = header.path("member_id").asText();
-            return Optional.of(
-                    new LabMemberStatus.Answer(
-                            EtcdVersion.parse(versions.path("etcdserver").asText()),
-                            versions.path("etcdcluster").asText(),
-                            Optional.of(versions.path("storage").asText())
-                                    .filter(text -> !text.isEmpty() && !text.equals("unknown")),
-                            new BigInteger(id).toString(16),
-                            endpointStatus.path("leader").asText().equals(id),
-                            endpointStatus.path("isLearner").asBoolean(),
-                            endpointStatus.path("raftTerm").asLong(),
-                            endpointStatus.path("raftIndex").asLong(),
-                            header.path("revision").asLong(),
-                            endpointStatus.path("dbSize").asLong()));
+            return Optional.of(new LabMemberStatus.Answer(
+                    EtcdVersion.parse(versions.path("etcdserver").asText()),
+                    versions.path("etcdcluster").asText(),
+                    Optional.of(versions.path("storage").asText())
+                            .filter(text -> !text.isEmpty() && !text.equals("unknown")),
+                    new BigInteger(id).toString(16),
+                    endpointStatus.path("leader").asText().equals(id),
+                    endpointStatus.path("isLearner").asBoolean(),
+                    endpointStatus.path("raftTerm").asLong(),
+                    endpointStatus.path("raftIndex").asLong(),
+                    header.path("revision").asLong(),
+                    endpointStatus.path("dbSize").asLong()));
         } catch (JsonProcessingException | NumberFormatException | Failure e) {
             return Optional.empty();
         }

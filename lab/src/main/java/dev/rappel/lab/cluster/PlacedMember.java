@@ -20,12 +20,14 @@ record PlacedMember(LabMember member, LabHost host) {
     LocalCommand.Result expect(String what, String script, byte[] input, List<String> arguments)
             throws Failure, InterruptedException {
         return check(
-                what, host.script(script, arguments.toArray(String[]::new)).input(input).run());
+                what,
+                host.script(script, arguments.toArray(String[]::new))
+                        .input(input)
+                        .run());
     }
 
     /** Runs a script on the host as root and expects it to succeed. */
-    LocalCommand.Result expect(String what, String script, String... arguments)
-            throws Failure, InterruptedException {
+    LocalCommand.Result expect(String what, String script, String... arguments) throws Failure, InterruptedException {
         return check(what, host.exec(script, arguments));
     }
 

@@ -20,16 +20,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration timeout) {
     /** Waits for all members in parallel. */
-    void await(List<PlacedMember> members, ProgressListener.Step step)
-            throws Failure, InterruptedException {
+    void await(List<PlacedMember> members, ProgressListener.Step step) throws Failure, InterruptedException {
         AtomicInteger ready = new AtomicInteger();
-        Parallel.untilFailure(
-                members,
-                placed -> {
-                    await(placed);
-                    step.now(ready.incrementAndGet() + " of " + members.size() + " ready");
-                    return placed;
-                });
+        Parallel.untilFailure(members, placed -> {
+            await(placed);
+            step.now(ready.incrementAndGet() + " of " + members.size() + " ready");
+            return placed;
+        });
     }
 
     /**
@@ -43,9 +40,7 @@ record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration timeo
         arguments.addAll(ClientToolSettings.curl(tls));
         LocalCommand.Result result = placed.run(LabMemberScripts.AWAIT, timeout, arguments);
         if (!result.ok()) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "etcd on " + placed.host().name() + " did not come up")
+            throw Failure.of(Failure.Kind.FAILED, "etcd on " + placed.host().name() + " did not come up")
                     .why(
                             result.status() == 3
                                     ? "its unit keeps failing"

@@ -15,11 +15,11 @@ public enum RestartPolicy {
             case ALWAYS -> "always";
             case ON_FAILURE -> "on-failure";
             case OF_STYLE ->
-                    switch (style) {
-                        case FLAGS, FILE, WRAPPER -> "on-failure";
-                        case DEBIAN -> "on-abnormal";
-                        case ENV, DROPIN, KUBEADM -> "always";
-                    };
+                switch (style) {
+                    case FLAGS, FILE, WRAPPER -> "on-failure";
+                    case DEBIAN -> "on-abnormal";
+                    case ENV, DROPIN, KUBEADM -> "always";
+                };
         };
     }
 }

@@ -15,8 +15,7 @@ final class UnitErrorLines {
     private static final Pattern START = Pattern.compile("Starting etcd\\.service.*");
 
     private static final Pattern SYSTEMD_MESSAGE =
-            Pattern.compile(
-                    "(etcd\\.service: |Started |Starting |Stopp|Failed to (start|attach) ).*");
+            Pattern.compile("(etcd\\.service: |Started |Starting |Stopp|Failed to (start|attach) ).*");
 
     private UnitErrorLines() {}
 
@@ -27,7 +26,8 @@ final class UnitErrorLines {
      */
     static List<String> extract(List<String> lines, int maxLines) {
         List<String> run = lastRun(lines);
-        List<String> relevant = run.stream().filter(line -> !ROUTINE.matcher(line).find()).toList();
+        List<String> relevant =
+                run.stream().filter(line -> !ROUTINE.matcher(line).find()).toList();
         List<String> kept = relevant.isEmpty() ? run : relevant;
         kept = kept.isEmpty() ? lines : kept;
         return List.copyOf(kept.subList(Math.max(0, kept.size() - maxLines), kept.size()));

@@ -30,8 +30,7 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
     private static final Path HELPER = Path.of("/usr/lib/apt/apt-helper");
 
     /** The signing key option in both list formats; see sources.list(5). */
-    private static final Pattern SIGNED_BY =
-            Pattern.compile("(?im)signed-by\\s*[:=]\\s*(/[^\\s\\],]+)");
+    private static final Pattern SIGNED_BY = Pattern.compile("(?im)signed-by\\s*[:=]\\s*(/[^\\s\\],]+)");
 
     DebianMirror {
         keys = List.copyOf(keys);
@@ -41,8 +40,7 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
      * @param userMirror the user's mirror; empty to use apt's
      * @param work a scratch directory for package lists, used if apt has none
      */
-    static DebianMirror of(LocalMachine machine, String userMirror, Path work)
-            throws Failure, InterruptedException {
+    static DebianMirror of(LocalMachine machine, String userMirror, Path work) throws Failure, InterruptedException {
         if (!machine.has("apt-get")) {
             return new DebianMirror(userMirror, List.of(), "");
         }
@@ -51,21 +49,18 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
         }
         // The mirrors of Ubuntu and other derivatives do not carry Debian.
         String url = machine.distribution().equals(List.of("debian")) ? url(machine, work) : "";
-        return new DebianMirror(
-                url, url.isEmpty() ? List.of() : keys(machine, url), proxy(machine, url));
+        return new DebianMirror(url, url.isEmpty() ? List.of() : keys(machine, url), proxy(machine, url));
     }
 
     /** Derives the mirror URL from apt's download URL for base-files. */
-    private static String url(LocalMachine machine, Path work)
-            throws Failure, InterruptedException {
+    private static String url(LocalMachine machine, Path work) throws Failure, InterruptedException {
         List<String> query = List.of("-qq", "--print-uris", "download", "base-files");
         Matcher found = PACKAGE.matcher(apt(machine, List.of(), query));
         if (found.find()) {
             return found.group(1);
         }
         // Container images ship without package lists.
-        List<String> listOptions =
-                List.of("-o", "Dir::State::Lists=" + work + "/lists", "-o", "Dir::Cache=" + work);
+        List<String> listOptions = List.of("-o", "Dir::State::Lists=" + work + "/lists", "-o", "Dir::Cache=" + work);
         try {
             Files.createDirectories(work.resolve("lists/partial"));
             Files.createDirectories(work.resolve("archives/partial"));
@@ -82,12 +77,12 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
         List<String> all = new ArrayList<>(List.of("apt-get"));
         all.addAll(options);
         all.addAll(words);
-        return machine.run(all, LocalCommand.of(all).with("LC_ALL", "C").within(TIMEOUT)).out();
+        return machine.run(all, LocalCommand.of(all).with("LC_ALL", "C").within(TIMEOUT))
+                .out();
     }
 
     /** Returns the keys referenced by the mirror's sources entry. */
-    private static List<Path> keys(LocalMachine machine, String url)
-            throws Failure, InterruptedException {
+    private static List<Path> keys(LocalMachine machine, String url) throws Failure, InterruptedException {
         List<String> query = List.of("indextargets", "--format", "$(REPO_URI) $(SOURCESENTRY)");
         List<Path> keys = new ArrayList<>();
         for (String line : apt(machine, List.of(), query).lines().distinct().toList()) {
@@ -113,13 +108,13 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
     }
 
     /** Returns apt's proxy: per host or auto-detected, otherwise per scheme. See apt.conf(5). */
-    private static String proxy(LocalMachine machine, String url)
-            throws Failure, InterruptedException {
+    private static String proxy(LocalMachine machine, String url) throws Failure, InterruptedException {
         String target = url.isEmpty() ? "http://debian.example/" : url;
         List<String> found = new ArrayList<>();
         if (Files.exists(HELPER)) {
             List<String> query = List.of(HELPER.toString(), "auto-detect-proxy", target);
-            found.addAll(quoted(machine.run(query, TIMEOUT).out().lines().findFirst().orElse("")));
+            found.addAll(
+                    quoted(machine.run(query, TIMEOUT).out().lines().findFirst().orElse("")));
         }
         List<String> settings = new ArrayList<>(List.of("apt-config", "shell"));
         if (target.startsWith("https:")) {
@@ -127,7 +122,8 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
         }
         settings.addAll(List.of("proxy", "Acquire::http::Proxy"));
         found.addAll(quoted(machine.run(settings, TIMEOUT).out()));
-        String first = found.stream().filter(text -> !text.isEmpty()).findFirst().orElse("");
+        String first =
+                found.stream().filter(text -> !text.isEmpty()).findFirst().orElse("");
         return first.equals("DIRECT") ? "" : first;
     }
 

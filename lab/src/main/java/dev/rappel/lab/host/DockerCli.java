@@ -41,8 +41,7 @@ public final class DockerCli {
     }
 
     /** Returns Docker if it is already running. Never installs or starts it. */
-    public static Optional<DockerCli> ifRunning(CacheDirectory cache)
-            throws Failure, InterruptedException {
+    public static Optional<DockerCli> ifRunning(CacheDirectory cache) throws Failure, InterruptedException {
         return new DockerSetup(LocalMachine.real(), cache, ProgressListener.SILENT).answers()
                 ? Optional.of(new DockerCli(cache))
                 : Optional.empty();

@@ -52,8 +52,7 @@ final class DockerSetup {
         if (!machine.root()) {
             throw Failure.of(Failure.Kind.REFUSED, "Docker is not responding")
                     .why(reason + "; only root may install or start it")
-                    .help(
-                            "start Docker, or run this once as root on Debian or Ubuntu to install and start docker.io");
+                    .help("start Docker, or run this once as root on Debian or Ubuntu to install and start docker.io");
         }
         boolean systemd = machine.init().equals("systemd");
         try (var _ = InterprocessLock.hold(lockFile)) {
@@ -89,8 +88,7 @@ final class DockerSetup {
     }
 
     private LocalCommand.Result probe() throws Failure, InterruptedException {
-        return machine.run(
-                List.of("docker", "version", "--format", "{{.Server.Version}}"), PROBE_TIMEOUT);
+        return machine.run(List.of("docker", "version", "--format", "{{.Server.Version}}"), PROBE_TIMEOUT);
     }
 
     /**
@@ -102,9 +100,8 @@ final class DockerSetup {
             if (!machine.variable(name).isEmpty()) {
                 throw Failure.of(Failure.Kind.REFUSED, "Docker is not responding")
                         .why(reason)
-                        .help(
-                                "%s=%s points to an unreachable daemon; unset it to use the local Docker"
-                                        .formatted(name, machine.variable(name)));
+                        .help("%s=%s points to an unreachable daemon; unset it to use the local Docker"
+                                .formatted(name, machine.variable(name)));
             }
         }
         if (reason.contains("permission denied")) {
@@ -143,8 +140,7 @@ final class DockerSetup {
     private void start(boolean systemd) throws Failure, InterruptedException {
         try (var step = progress.start("starting Docker")) {
             if (systemd) {
-                LocalCommand.Result result =
-                        machine.run(List.of("systemctl", "start", "docker"), START_TIMEOUT);
+                LocalCommand.Result result = machine.run(List.of("systemctl", "start", "docker"), START_TIMEOUT);
                 if (!result.ok()) {
                     throw Failure.of(Failure.Kind.FAILED, "cannot start Docker")
                             .why("systemctl start docker exited with status " + result.status())

@@ -15,10 +15,9 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
 
     /** Paths that change on their own or are managed by Docker. */
     private static final Pattern VOLATILE =
-            Pattern.compile(
-                    "/var/log/(journal(/.*)?|wtmp|btmp|lastlog|faillog)|/var/tmp/systemd-private-.*"
-                            + "|/var/lib/systemd/(random-seed|timers/.*|linger)"
-                            + "|/etc/(hosts|hostname|resolv\\.conf|mtab|\\.pwd\\.lock)|/\\.dockerenv");
+            Pattern.compile("/var/log/(journal(/.*)?|wtmp|btmp|lastlog|faillog)|/var/tmp/systemd-private-.*"
+                    + "|/var/lib/systemd/(random-seed|timers/.*|linger)"
+                    + "|/etc/(hosts|hostname|resolv\\.conf|mtab|\\.pwd\\.lock)|/\\.dockerenv");
 
     /**
      * @param type find's type letter: f, d, l, …
@@ -27,22 +26,14 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
      * @param changed the ctime
      * @param target the symlink target, or empty
      */
-    record Entry(
-            String type,
-            String mode,
-            String owner,
-            String size,
-            String modified,
-            String changed,
-            String target) {
+    record Entry(String type, String mode, String owner, String size, String modified, String changed, String target) {
 
         /**
          * Whether the entries are equivalent. Directories are compared by mode and owner only,
          * since their contents have their own entries.
          */
         boolean like(Entry other) {
-            boolean samePermissions =
-                    type.equals(other.type) && mode.equals(other.mode) && owner.equals(other.owner);
+            boolean samePermissions = type.equals(other.type) && mode.equals(other.mode) && owner.equals(other.owner);
             return samePermissions
                     && (type.equals("d")
                             || (size.equals(other.size)
@@ -140,8 +131,9 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
                 changed.add(path);
             }
         }
-        List<String> removed =
-                earlier.entries.keySet().stream().filter(p -> !entries.containsKey(p)).toList();
+        List<String> removed = earlier.entries.keySet().stream()
+                .filter(p -> !entries.containsKey(p))
+                .toList();
         return new Difference(added, changed, removed);
     }
 }

@@ -17,8 +17,7 @@ final class FirstBootFiles {
         return folder.seed(host).resolve("ssh_host_" + type + "_key.pub");
     }
 
-    static void make(LabDirectory folder, String host, String script)
-            throws Failure, InterruptedException {
+    static void make(LabDirectory folder, String host, String script) throws Failure, InterruptedException {
         Path seed = folder.seed(host);
         for (String type : KEY_TYPES) {
             folder.keyPair(seed.resolve("ssh_host_" + type + "_key"), type, host);

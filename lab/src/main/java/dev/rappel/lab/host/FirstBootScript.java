@@ -14,36 +14,33 @@ final class FirstBootScript {
      */
     static String script(HostOptions options, String gateway) {
         StringBuilder s = new StringBuilder();
-        s.append(
-                """
-                set -eu
-                cd /etc/rappel-lab
-                for key in ed25519 ecdsa; do
-                    install -m 600 "ssh_host_${key}_key" "/etc/ssh/ssh_host_${key}_key"
-                    install -m 644 "ssh_host_${key}_key.pub" "/etc/ssh/ssh_host_${key}_key.pub"
-                done
-                """);
+        s.append("""
+            set -eu
+            cd /etc/rappel-lab
+            for key in ed25519 ecdsa; do
+                install -m 600 "ssh_host_${key}_key" "/etc/ssh/ssh_host_${key}_key"
+                install -m 644 "ssh_host_${key}_key.pub" "/etc/ssh/ssh_host_${key}_key.pub"
+            done
+            """);
         s.append("user=").append(quoted(options.user())).append('\n');
         s.append("shell=").append(quoted(options.shell())).append('\n');
-        s.append(
-                """
-                id "$user" >/dev/null 2>&1 || useradd --create-home "$user"
-                usermod --shell "$shell" --password '*' "$user"
-                home=$(getent passwd "$user" | cut -d: -f6)
-                install -d -o "$user" -g "$user" -m 700 "$home/.ssh"
-                install -o "$user" -g "$user" -m 600 authorized_keys "$home/.ssh/authorized_keys"
-                """);
+        s.append("""
+            id "$user" >/dev/null 2>&1 || useradd --create-home "$user"
+            usermod --shell "$shell" --password '*' "$user"
+            home=$(getent passwd "$user" | cut -d: -f6)
+            install -d -o "$user" -g "$user" -m 700 "$home/.ssh"
+            install -o "$user" -g "$user" -m 600 authorized_keys "$home/.ssh/authorized_keys"
+            """);
         sudo(s, options);
         ssh(s, options);
         if (options.chattyBashrc()) {
-            s.append(
-                    """
-                    # First line, before the one that leaves where nobody types.
-                    { echo 'echo "Welcome to $(hostname), mind the gap."'; cat "$home/.bashrc"; } >bashrc
-                    install -o "$user" -g "$user" -m 644 bashrc "$home/.bashrc"
-                    install -d -o "$user" -g "$user" "$home/.config" "$home/.config/fish"
-                    echo 'echo "Welcome to "(hostname)", mind the gap."' >"$home/.config/fish/config.fish"
-                    """);
+            s.append("""
+                # First line, before the one that leaves where nobody types.
+                { echo 'echo "Welcome to $(hostname), mind the gap."'; cat "$home/.bashrc"; } >bashrc
+                install -o "$user" -g "$user" -m 644 bashrc "$home/.bashrc"
+                install -d -o "$user" -g "$user" "$home/.config" "$home/.config/fish"
+                echo 'echo "Welcome to "(hostname)", mind the gap."' >"$home/.config/fish/config.fish"
+                """);
         }
         if (options.germanLocale()) {
             s.append("echo 'LANG=de_DE.UTF-8' >/etc/default/locale\n");
@@ -53,22 +50,21 @@ final class FirstBootScript {
         }
         if (options.behindJump()) {
             s.append("gateway=").append(quoted(gateway)).append('\n');
-            s.append(
-                    """
-                    cat >/etc/nftables.conf <<EOF
-                    #!/usr/sbin/nft -f
-                    # Only the other hosts of the network get in; what comes from the machine around them does not.
-                    table inet behind_jump
-                    delete table inet behind_jump
-                    table inet behind_jump {
-                        chain input {
-                            type filter hook input priority 0; policy accept;
-                            ip saddr $gateway drop
-                        }
+            s.append("""
+                cat >/etc/nftables.conf <<EOF
+                #!/usr/sbin/nft -f
+                # Only the other hosts of the network get in; what comes from the machine around them does not.
+                table inet behind_jump
+                delete table inet behind_jump
+                table inet behind_jump {
+                    chain input {
+                        type filter hook input priority 0; policy accept;
+                        ip saddr $gateway drop
                     }
-                    EOF
-                    ln -sf /lib/systemd/system/nftables.service /etc/systemd/system/sysinit.target.wants/nftables.service
-                    """);
+                }
+                EOF
+                ln -sf /lib/systemd/system/nftables.service /etc/systemd/system/sysinit.target.wants/nftables.service
+                """);
         }
         return s.toString();
     }
@@ -82,12 +78,11 @@ final class FirstBootScript {
         }
         s.append("install -m 440 sudoers /etc/sudoers.d/lab\n");
         // Pass the password on standard input so that `ps` never shows it.
-        password.ifPresent(p ->
-                s.append("chpasswd <<'RAPPEL-LAB-PASSWORD'\n")
-                        .append(options.user())
-                        .append(':')
-                        .append(p)
-                        .append("\nRAPPEL-LAB-PASSWORD\n"));
+        password.ifPresent(p -> s.append("chpasswd <<'RAPPEL-LAB-PASSWORD'\n")
+                .append(options.user())
+                .append(':')
+                .append(p)
+                .append("\nRAPPEL-LAB-PASSWORD\n"));
     }
 
     private static void ssh(StringBuilder s, HostOptions options) {

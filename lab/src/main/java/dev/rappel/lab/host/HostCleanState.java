@@ -21,19 +21,16 @@ final class HostCleanState {
     /**
      * The directories backed up from the clean host: those that tests and the first boot modify.
      */
-    private static final List<String> COPIED =
-            List.of("etc", "home", "root", "var", "usr/local", "opt", "srv");
+    private static final List<String> COPIED = List.of("etc", "home", "root", "var", "usr/local", "opt", "srv");
 
     private static final List<String> NOT_COPIED =
             List.of("var/lib/dpkg", "var/lib/apt", "var/cache", "var/log/journal");
 
-    private static final Predicate<String> IN_COPY =
-            Pattern.compile("/(" + String.join("|", COPIED) + ")(/.*)?")
+    private static final Predicate<String> IN_COPY = Pattern.compile("/(" + String.join("|", COPIED) + ")(/.*)?")
+            .asMatchPredicate()
+            .and(Pattern.compile("/(" + String.join("|", NOT_COPIED) + ")(/.*)?")
                     .asMatchPredicate()
-                    .and(
-                            Pattern.compile("/(" + String.join("|", NOT_COPIED) + ")(/.*)?")
-                                    .asMatchPredicate()
-                                    .negate());
+                    .negate());
 
     /**
      * With more changes than this outside the backed-up directories, recreating the host is faster.
@@ -58,22 +55,20 @@ final class HostCleanState {
         NOT_COPIED.forEach(path -> tar.add("--exclude=" + path));
         tar.addAll(List.of("-C", "/", "-c"));
         tar.addAll(COPIED);
-        List<String> words =
-                new ArrayList<>(List.of("sh", "-c", "out=$1; shift; \"$@\" >\"$out\""));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", "out=$1; shift; \"$@\" >\"$out\""));
         words.addAll(List.of("sh", copy.toString(), "docker", "exec", host.container()));
         words.addAll(tar);
         host.directory().write(copy, "");
         LocalCommand.of(words).expect();
-        String state =
-                host.execChecked(HostStateSnapshot.script("state") + "state; echo @@files; files").out();
+        String state = host.execChecked(HostStateSnapshot.script("state") + "state; echo @@files; files")
+                .out();
         host.directory().write(stateFile, state);
     }
 
     /** Restores the clean state. */
     LabHost.Reset restore() throws Failure, InterruptedException {
         HostFaults.revive(host);
-        List<String> remaining =
-                Files.exists(stateFile) ? restoreInPlace() : List.of("no clean state was recorded");
+        List<String> remaining = Files.exists(stateFile) ? restoreInPlace() : List.of("no clean state was recorded");
         if (!remaining.isEmpty()) {
             recreate();
         }
@@ -83,14 +78,13 @@ final class HostCleanState {
     /** Restores the host in place and returns the remaining differences. */
     private List<String> restoreInPlace() throws Failure, InterruptedException {
         HostStateSnapshot clean = HostStateSnapshot.parse(host.directory().read(stateFile));
-        LocalCommand.Result quiet =
-                host.exec(
-                        HostStateSnapshot.script("state") + HostStateSnapshot.script("quiet"),
-                        clean.section("units"),
-                        clean.section("mounts"),
-                        clean.section("memory"),
-                        clean.section("network"),
-                        clean.section("names"));
+        LocalCommand.Result quiet = host.exec(
+                HostStateSnapshot.script("state") + HostStateSnapshot.script("quiet"),
+                clean.section("units"),
+                clean.section("mounts"),
+                clean.section("memory"),
+                clean.section("network"),
+                clean.section("names"));
         if (!quiet.ok() || !quiet.out().contains("@@files\n")) {
             return quiet.lastLines(3);
         }
@@ -99,10 +93,8 @@ final class HostCleanState {
         if (!restored(touched)) {
             return List.of("files that cannot be restored: " + touched);
         }
-        LocalCommand.Result finish =
-                host.exec(
-                        HostStateSnapshot.script("state") + HostStateSnapshot.script("finish"),
-                        clean.section("units"));
+        LocalCommand.Result finish = host.exec(
+                HostStateSnapshot.script("state") + HostStateSnapshot.script("finish"), clean.section("units"));
         if (!finish.out().contains("@@files\n")) {
             return finish.lastLines(3);
         }
@@ -115,8 +107,7 @@ final class HostCleanState {
         return remaining;
     }
 
-    private boolean restored(FileMetadataSnapshot.Difference touched)
-            throws Failure, InterruptedException {
+    private boolean restored(FileMetadataSnapshot.Difference touched) throws Failure, InterruptedException {
         if (touched.none()) {
             return true;
         }
@@ -139,9 +130,8 @@ final class HostCleanState {
     }
 
     private boolean fromCopy() throws Failure, InterruptedException {
-        String extract =
-                "tar -x -C / -p --numeric-owner --no-recursion --null -T /run/rappel-restore -f -;"
-                        + " s=$?; rm -f /run/rappel-restore; exit $s";
+        String extract = "tar -x -C / -p --numeric-owner --no-recursion --null -T /run/rappel-restore -f -;"
+                + " s=$?; rm -f /run/rappel-restore; exit $s";
         return LocalCommand.of(
                         "sh",
                         "-c",
@@ -163,17 +153,16 @@ final class HostCleanState {
         docker.command("create", "--name", pristine, "--label", lab, image).expect();
         try {
             for (String path : paths) {
-                LocalCommand.Result result =
-                        LocalCommand.of(
-                                        "bash",
-                                        "-c",
-                                        "set -o pipefail; docker cp \"$1:$3\" - | docker exec -i \"$2\" tar -x -p"
-                                                + " --numeric-owner -C \"$(dirname \"$3\")\"",
-                                        "bash",
-                                        pristine,
-                                        host.container(),
-                                        path)
-                                .run();
+                LocalCommand.Result result = LocalCommand.of(
+                                "bash",
+                                "-c",
+                                "set -o pipefail; docker cp \"$1:$3\" - | docker exec -i \"$2\" tar -x -p"
+                                        + " --numeric-owner -C \"$(dirname \"$3\")\"",
+                                "bash",
+                                pristine,
+                                host.container(),
+                                path)
+                        .run();
                 if (!result.ok()) {
                     return false;
                 }

@@ -15,12 +15,7 @@ final class HostContainer {
      * accessible from inside.
      */
     static List<String> createArguments(
-            String image,
-            String lab,
-            LabNetwork network,
-            LabHost host,
-            HostOptions options,
-            List<LabHost> neighbours) {
+            String image, String lab, LabNetwork network, LabHost host, HostOptions options, List<LabHost> neighbours) {
         List<String> args = new ArrayList<>(List.of("create", "--name", host.container()));
         args.addAll(List.of("--hostname", host.name()));
         args.addAll(List.of("--network", network.name(), "--ip", host.address()));
@@ -69,10 +64,7 @@ final class HostContainer {
                         host.directory().seed(host.name()).resolveSibling(host.name() + ".docker"),
                         String.join("\n", args) + "\n");
         host.docker()
-                .command(
-                        "cp",
-                        host.directory().seed(host.name()) + "/.",
-                        host.container() + ":/etc/rappel-lab")
+                .command("cp", host.directory().seed(host.name()) + "/.", host.container() + ":/etc/rappel-lab")
                 .expect();
     }
 

@@ -83,15 +83,13 @@ public sealed interface HostFault {
             case Reboot() -> "reboot";
             case CutOff() -> "cut off the network";
             case CutPorts(List<Integer> ports) ->
-                    "cut off ports "
-                            + ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
-            case FillDisk(String path, long left) ->
-                    "%s is full (%d bytes free)".formatted(path, left);
+                "cut off ports " + ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            case FillDisk(String path, long left) -> "%s is full (%d bytes free)".formatted(path, left);
             case BreakSshd(Sshd how) ->
-                    switch (how) {
-                        case STOPPED -> "sshd is stopped";
-                        case REFUSING -> "sshd refuses all logins";
-                    };
+                switch (how) {
+                    case STOPPED -> "sshd is stopped";
+                    case REFUSING -> "sshd refuses all logins";
+                };
             case SlowNetwork(Duration delay) -> "network delayed by " + delay.toMillis() + " ms";
             case NarrowNetwork(long rate) -> "network limited to " + rate + " bytes/s";
             case SlowDisk(long rate) -> "disk writes limited to " + rate + " bytes/s";

@@ -33,7 +33,9 @@ public final class HostFaults {
                 }
             }
             case HostFault.Reboot() -> {
-                host.docker().command("restart", "--time", "20", host.container()).expect();
+                host.docker()
+                        .command("restart", "--time", "20", host.container())
+                        .expect();
                 awaitUp(host);
             }
             default -> {
@@ -93,11 +95,11 @@ public final class HostFaults {
         return switch (state(host)) {
             case "paused" -> List.of(new HostFault.Pause());
             case "running" ->
-                    run(host, "list", List.of())
-                            .out()
-                            .lines()
-                            .flatMap(line -> parse(line).stream())
-                            .toList();
+                run(host, "list", List.of())
+                        .out()
+                        .lines()
+                        .flatMap(line -> parse(line).stream())
+                        .toList();
             default -> List.of(new HostFault.Kill());
         };
     }
@@ -106,33 +108,27 @@ public final class HostFaults {
      * Returns why the host does not support the fault, or empty if it does. Tests use this as their
      * skip reason.
      */
-    public static Optional<String> impossible(LabHost host, HostFault fault)
-            throws Failure, InterruptedException {
+    public static Optional<String> impossible(LabHost host, HostFault fault) throws Failure, InterruptedException {
         return switch (fault) {
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() -> Optional.empty();
             default -> {
                 LocalCommand.Result check = run(host, "can", words(fault));
-                yield check.ok()
-                        ? Optional.empty()
-                        : Optional.of(String.join(" ", check.lastLines(1)));
+                yield check.ok() ? Optional.empty() : Optional.of(String.join(" ", check.lastLines(1)));
             }
         };
     }
 
-    private static void requireSupported(LabHost host, HostFault fault)
-            throws Failure, InterruptedException {
+    private static void requireSupported(LabHost host, HostFault fault) throws Failure, InterruptedException {
         Optional<String> reason = impossible(host, fault);
         if (reason.isPresent()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "host %s does not support this fault: %s"
-                                    .formatted(host.name(), fault.shown()))
+                            "host %s does not support this fault: %s".formatted(host.name(), fault.shown()))
                     .why(reason.get());
         }
     }
 
-    private static void requireSuccess(LabHost host, HostFault fault, LocalCommand.Result result)
-            throws Failure {
+    private static void requireSuccess(LabHost host, HostFault fault, LocalCommand.Result result) throws Failure {
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "host " + host.name() + ": " + fault.shown())
                     .why("exit status " + result.status())
@@ -162,24 +158,18 @@ public final class HostFaults {
         return switch (fault) {
             case HostFault.CutOff() -> List.of("cut-off");
             case HostFault.CutPorts(List<Integer> ports) ->
-                    List.of(
-                            "cut-ports",
-                            ports.stream().map(String::valueOf).collect(Collectors.joining(",")));
-            case HostFault.FillDisk(String path, long left) ->
-                    List.of("fill-disk", String.valueOf(left), path);
+                List.of("cut-ports", ports.stream().map(String::valueOf).collect(Collectors.joining(",")));
+            case HostFault.FillDisk(String path, long left) -> List.of("fill-disk", String.valueOf(left), path);
             case HostFault.BreakSshd(HostFault.Sshd how) ->
-                    switch (how) {
-                        case STOPPED -> List.of("stop-sshd");
-                        case REFUSING -> List.of("refuse-ssh");
-                    };
-            case HostFault.SlowNetwork(Duration delay) ->
-                    List.of("slow-network", String.valueOf(delay.toMillis()));
-            case HostFault.NarrowNetwork(long rate) ->
-                    List.of("narrow-network", String.valueOf(rate));
+                switch (how) {
+                    case STOPPED -> List.of("stop-sshd");
+                    case REFUSING -> List.of("refuse-ssh");
+                };
+            case HostFault.SlowNetwork(Duration delay) -> List.of("slow-network", String.valueOf(delay.toMillis()));
+            case HostFault.NarrowNetwork(long rate) -> List.of("narrow-network", String.valueOf(rate));
             case HostFault.SlowDisk(long rate) -> List.of("slow-disk", String.valueOf(rate));
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() ->
-                    throw new IllegalArgumentException(
-                            "fault is handled by Docker, not faults.sh: " + fault);
+                throw new IllegalArgumentException("fault is handled by Docker, not faults.sh: " + fault);
         };
     }
 
@@ -189,21 +179,14 @@ public final class HostFaults {
         return switch (fields[0]) {
             case "cut-off" -> Optional.of(new HostFault.CutOff());
             case "cut-ports" ->
-                    Optional.of(
-                            new HostFault.CutPorts(
-                                    Arrays.stream(fields[1].split(",", -1))
-                                            .map(Integer::valueOf)
-                                            .toList()));
-            case "fill-disk" ->
-                    Optional.of(new HostFault.FillDisk(fields[2], Long.parseLong(fields[1])));
+                Optional.of(new HostFault.CutPorts(Arrays.stream(fields[1].split(",", -1))
+                        .map(Integer::valueOf)
+                        .toList()));
+            case "fill-disk" -> Optional.of(new HostFault.FillDisk(fields[2], Long.parseLong(fields[1])));
             case "stop-sshd" -> Optional.of(new HostFault.BreakSshd(HostFault.Sshd.STOPPED));
             case "refuse-ssh" -> Optional.of(new HostFault.BreakSshd(HostFault.Sshd.REFUSING));
-            case "slow-network" ->
-                    Optional.of(
-                            new HostFault.SlowNetwork(
-                                    Duration.ofMillis(Long.parseLong(fields[1]))));
-            case "narrow-network" ->
-                    Optional.of(new HostFault.NarrowNetwork(Long.parseLong(fields[1])));
+            case "slow-network" -> Optional.of(new HostFault.SlowNetwork(Duration.ofMillis(Long.parseLong(fields[1]))));
+            case "narrow-network" -> Optional.of(new HostFault.NarrowNetwork(Long.parseLong(fields[1])));
             case "slow-disk" -> Optional.of(new HostFault.SlowDisk(Long.parseLong(fields[1])));
             default -> Optional.empty();
         };

@@ -61,7 +61,9 @@ public final class HostImage {
     }
 
     static boolean exists(DockerCli docker, String image) throws Failure, InterruptedException {
-        return docker.command("image", "inspect", "--format", "{{.Id}}", image).run().ok();
+        return docker.command("image", "inspect", "--format", "{{.Id}}", image)
+                .run()
+                .ok();
     }
 
     private boolean loadFromCache() throws Failure, InterruptedException {
@@ -117,8 +119,8 @@ public final class HostImage {
     /** Removes leftovers of an earlier build that was killed. */
     private void removeStaleBuilds() throws Failure, InterruptedException {
         try (Stream<Path> files = Files.list(cache.images())) {
-            List<Path> old =
-                    files.filter(p -> p.getFileName().toString().startsWith("making-")).toList();
+            List<Path> old = files.filter(p -> p.getFileName().toString().startsWith("making-"))
+                    .toList();
             for (Path directory : old) {
                 HostImageBuild.delete(directory);
             }

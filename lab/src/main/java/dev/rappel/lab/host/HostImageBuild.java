@@ -39,8 +39,7 @@ final class HostImageBuild {
         this(docker, cache, progress, REQUIRED_BYTES);
     }
 
-    private HostImageBuild(
-            DockerCli docker, CacheDirectory cache, ProgressListener progress, long requiredBytes) {
+    private HostImageBuild(DockerCli docker, CacheDirectory cache, ProgressListener progress, long requiredBytes) {
         this.requiredBytes = requiredBytes;
         this.docker = docker;
         this.cache = cache;
@@ -99,17 +98,10 @@ final class HostImageBuild {
         for (Path directory : storageDirectories()) {
             long free = free(directory);
             if (free < requiredBytes) {
-                throw Failure.of(
-                                Failure.Kind.REFUSED,
-                                "not enough disk space to build the host image")
-                        .why(
-                                "%s has %d MB free, %d MB are needed"
-                                        .formatted(
-                                                directory,
-                                                free / 1_000_000,
-                                                requiredBytes / 1_000_000))
-                        .help(
-                                "free up space there, or set RAPPEL_CACHE to a directory on another disk");
+                throw Failure.of(Failure.Kind.REFUSED, "not enough disk space to build the host image")
+                        .why("%s has %d MB free, %d MB are needed"
+                                .formatted(directory, free / 1_000_000, requiredBytes / 1_000_000))
+                        .help("free up space there, or set RAPPEL_CACHE to a directory on another disk");
             }
         }
     }
@@ -130,10 +122,8 @@ final class HostImageBuild {
         if (HostImage.exists(docker, DEBIAN)) {
             return DEBIAN;
         }
-        boolean canBootstrap =
-                machine.root()
-                        && (machine.has("debootstrap")
-                                || new LocalAptInstaller(machine, cache, progress).possible());
+        boolean canBootstrap = machine.root()
+                && (machine.has("debootstrap") || new LocalAptInstaller(machine, cache, progress).possible());
         String pullError = pull(canBootstrap ? SHORT_PULL : LONG_PULL);
         if (pullError.isEmpty()) {
             return DEBIAN;
@@ -141,10 +131,9 @@ final class HostImageBuild {
         if (!canBootstrap) {
             throw Failure.of(Failure.Kind.REFUSED, "no base image is available for the host image")
                     .why(DEBIAN + " cannot be pulled: " + pullError)
-                    .help(
-                            "import "
-                                    + DEBIAN
-                                    + " with docker load, or run as root on Debian to build one with debootstrap");
+                    .help("import "
+                            + DEBIAN
+                            + " with docker load, or run as root on Debian to build one with debootstrap");
         }
         if (!machine.has("debootstrap")) {
             new LocalAptInstaller(machine, cache, progress).install(List.of("debootstrap"));
@@ -155,8 +144,10 @@ final class HostImageBuild {
     /** Pulls the base image. Returns the error, or an empty string on success. */
     private String pull(Duration limit) throws InterruptedException {
         try (var step = progress.start("host image: pulling " + DEBIAN)) {
-            LocalCommand.Result result =
-                    docker.command("pull", DEBIAN).within(limit).onLine(step::now).run();
+            LocalCommand.Result result = docker.command("pull", DEBIAN)
+                    .within(limit)
+                    .onLine(step::now)
+                    .run();
             if (!result.ok()) {
                 step.done("not available");
                 return String.join(" ", result.lastLines(1));
@@ -170,8 +161,7 @@ final class HostImageBuild {
 
     private void debootstrap(Path root, DebianMirror mirror, Path context, String image)
             throws Failure, InterruptedException {
-        List<String> args =
-                new ArrayList<>(List.of("unshare", "--mount", "debootstrap", "--variant=minbase"));
+        List<String> args = new ArrayList<>(List.of("unshare", "--mount", "debootstrap", "--variant=minbase"));
         if (!mirror.keys().isEmpty()) {
             args.add("--keyring=" + context.resolve(AptTrustFiles.KEYS));
         }
@@ -181,24 +171,22 @@ final class HostImageBuild {
         }
         try (var step = progress.start("host image: bootstrapping a minimal Debian (once)")) {
             // Use a separate mount namespace so that debootstrap's mounts disappear when it exits.
-            check(
-                    proxied(LocalCommand.of(args), mirror)
-                            .with("PATH", System.getenv("PATH") + ":/usr/sbin:/sbin")
-                            .with("LC_ALL", "C.UTF-8")
-                            .within(BUILD_TIMEOUT)
-                            .onLine(line -> step.now(line.replaceFirst("^I: ", "")))
-                            .run());
-            check(
-                    LocalCommand.of(
-                                    "bash",
-                                    "-c",
-                                    "set -o pipefail; tar -C \"$1\" --exclude=./var/cache/apt/archives/*.deb"
-                                            + " --exclude=./var/lib/apt/lists/* -c . | docker import - \"$2\"",
-                                    "bash",
-                                    root.toString(),
-                                    image)
-                            .within(BUILD_TIMEOUT)
-                            .run());
+            check(proxied(LocalCommand.of(args), mirror)
+                    .with("PATH", System.getenv("PATH") + ":/usr/sbin:/sbin")
+                    .with("LC_ALL", "C.UTF-8")
+                    .within(BUILD_TIMEOUT)
+                    .onLine(line -> step.now(line.replaceFirst("^I: ", "")))
+                    .run());
+            check(LocalCommand.of(
+                            "bash",
+                            "-c",
+                            "set -o pipefail; tar -C \"$1\" --exclude=./var/cache/apt/archives/*.deb"
+                                    + " --exclude=./var/lib/apt/lists/* -c . | docker import - \"$2\"",
+                            "bash",
+                            root.toString(),
+                            image)
+                    .within(BUILD_TIMEOUT)
+                    .run());
             step.done();
         }
     }
@@ -206,17 +194,8 @@ final class HostImageBuild {
     private void build(String name, String base, DebianMirror mirror, Path context)
             throws Failure, InterruptedException {
         List<String> args =
-                new ArrayList<>(
-                        List.of(
-                                "build",
-                                "--network",
-                                "host",
-                                "--force-rm",
-                                "--no-cache",
-                                "--tag",
-                                name));
-        args.addAll(
-                List.of("--build-arg", "BASE=" + base, "--build-arg", "MIRROR=" + mirror.url()));
+                new ArrayList<>(List.of("build", "--network", "host", "--force-rm", "--no-cache", "--tag", name));
+        args.addAll(List.of("--build-arg", "BASE=" + base, "--build-arg", "MIRROR=" + mirror.url()));
         for (String proxy : List.of("http_proxy", "https_proxy", "no_proxy")) {
             if (!machine.variable(proxy).isEmpty() || !mirror.proxy().isEmpty()) {
                 // These are predefined build arguments; Docker takes their values from the
@@ -226,11 +205,10 @@ final class HostImageBuild {
         }
         args.add(context.toString());
         try (var step = progress.start("host image: installing systemd, sshd and tools (once)")) {
-            check(
-                    proxied(docker.command(args), mirror)
-                            .within(BUILD_TIMEOUT)
-                            .onLine(step::now)
-                            .run());
+            check(proxied(docker.command(args), mirror)
+                    .within(BUILD_TIMEOUT)
+                    .onLine(step::now)
+                    .run());
             step.done();
         }
     }
@@ -255,14 +233,10 @@ final class HostImageBuild {
         }
         Failure failure = Failure.of(Failure.Kind.FAILED, "cannot build the host image");
         if (isDiskFull(result)) {
-            throw failure.why("the disk is full")
-                    .help("free up about 1 GB; the partial build was removed");
+            throw failure.why("the disk is full").help("free up about 1 GB; the partial build was removed");
         }
-        throw failure.why(
-                        "`%s` exited with status %d"
-                                .formatted(result.words().getFirst(), result.status()))
-                .help(
-                        "packages come from this machine's apt mirror; set RAPPEL_DEBIAN_MIRROR to use another")
+        throw failure.why("`%s` exited with status %d".formatted(result.words().getFirst(), result.status()))
+                .help("packages come from this machine's apt mirror; set RAPPEL_DEBIAN_MIRROR to use another")
                 .evidence(result.lastLines(15));
     }
 
@@ -273,8 +247,7 @@ final class HostImageBuild {
     private boolean isDiskFull(LocalCommand.Result result) throws Failure, InterruptedException {
         String all = (result.out() + result.err()).toLowerCase(Locale.ROOT);
         return all.contains("no space left on device")
-                || storageDirectories().stream()
-                        .anyMatch(directory -> free(directory) < DISK_FULL_THRESHOLD);
+                || storageDirectories().stream().anyMatch(directory -> free(directory) < DISK_FULL_THRESHOLD);
     }
 
     static void delete(Path folder) throws Failure, InterruptedException {

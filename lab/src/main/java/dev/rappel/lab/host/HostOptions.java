@@ -54,18 +54,7 @@ public record HostOptions(
     /** User {@code ops}, key login, sudo without a password, port 22, bash. */
     public static HostOptions standard() {
         return new HostOptions(
-                "ops",
-                Optional.empty(),
-                false,
-                22,
-                "/bin/bash",
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                List.of());
+                "ops", Optional.empty(), false, 22, "/bin/bash", false, false, false, false, false, false, List.of());
     }
 
     public HostOptions withUser(String name) {
@@ -174,10 +163,6 @@ public record HostOptions(
     @Override
     public String toString() {
         return "HostOptions[user=%s, sudo %s, port %d, shell %s]"
-                .formatted(
-                        user,
-                        sudoPassword.isPresent() ? "with password" : "without password",
-                        sshPort,
-                        shell);
+                .formatted(user, sudoPassword.isPresent() ? "with password" : "without password", sshPort, shell);
     }
 }

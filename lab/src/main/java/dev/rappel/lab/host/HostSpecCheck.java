@@ -46,30 +46,24 @@ final class HostSpecCheck {
 
     private static void check(String host, HostOptions options) throws Failure {
         if (!USER.matcher(options.user()).matches() || options.user().equals("root")) {
-            throw usage(
-                    "host %s: \"%s\" is not a valid login user".formatted(host, options.user()));
+            throw usage("host %s: \"%s\" is not a valid login user".formatted(host, options.user()));
         }
         if (options.sshPort() < 1 || options.sshPort() > 65_535) {
             throw usage("host %s: %d is not a port".formatted(host, options.sshPort()));
         }
         if (!SHELLS.contains(options.shell())) {
-            throw usage(
-                    "host %s: unsupported login shell %s (use /bin/bash, /bin/sh or /usr/bin/fish)"
-                            .formatted(host, options.shell()));
+            throw usage("host %s: unsupported login shell %s (use /bin/bash, /bin/sh or /usr/bin/fish)"
+                    .formatted(host, options.shell()));
         }
         if (options.sudoPassword()
                 .filter(p -> p.isEmpty() || !p.matches("\\P{Cntrl}+"))
                 .isPresent()) {
-            throw usage(
-                    "host "
-                            + host
-                            + ": the password must not be empty or contain control characters");
+            throw usage("host " + host + ": the password must not be empty or contain control characters");
         }
         for (HostOptions.SmallDisk disk : options.smallDisks()) {
             if (!disk.path().matches("/[A-Za-z0-9._/-]+") || disk.bytes() < 65_536) {
-                throw usage(
-                        "host %s: a small disk needs an absolute path and at least 64 KiB, not %s with %d bytes"
-                                .formatted(host, disk.path(), disk.bytes()));
+                throw usage("host %s: a small disk needs an absolute path and at least 64 KiB, not %s with %d bytes"
+                        .formatted(host, disk.path(), disk.bytes()));
             }
         }
     }

@@ -29,12 +29,7 @@ final class HostStartup {
     private final LabDirectory directory;
     private final String attempt = UUID.randomUUID().toString();
 
-    HostStartup(
-            DockerCli docker,
-            CacheDirectory cache,
-            String lab,
-            List<HostSpec> specs,
-            ProgressListener progress) {
+    HostStartup(DockerCli docker, CacheDirectory cache, String lab, List<HostSpec> specs, ProgressListener progress) {
         this.docker = docker;
         this.cache = cache;
         this.lab = lab;
@@ -97,12 +92,7 @@ final class HostStartup {
     }
 
     private boolean ownsNetwork() throws Failure, InterruptedException {
-        return !docker.lines(
-                        "network",
-                        "ls",
-                        "-q",
-                        "--filter",
-                        "label=" + DockerLabels.ATTEMPT + "=" + attempt)
+        return !docker.lines("network", "ls", "-q", "--filter", "label=" + DockerLabels.ATTEMPT + "=" + attempt)
                 .isEmpty();
     }
 
@@ -116,15 +106,14 @@ final class HostStartup {
         for (int i = 0; i < specs.size(); i++) {
             HostSpec spec = specs.get(i);
             String address = network.subnet().address(FIRST_ADDRESS + i);
-            LabHost host =
-                    new LabHost(
-                            docker,
-                            directory,
-                            spec.name(),
-                            address,
-                            spec.options().sshPort(),
-                            spec.options().user(),
-                            spec.options().behindJump());
+            LabHost host = new LabHost(
+                    docker,
+                    directory,
+                    spec.name(),
+                    address,
+                    spec.options().sshPort(),
+                    spec.options().user(),
+                    spec.options().behindJump());
             hosts.add(host);
             planned.add(new Planned(host, spec.options()));
         }
@@ -134,21 +123,18 @@ final class HostStartup {
         for (LabHost host : hosts) {
             for (String type : FirstBootFiles.KEY_TYPES) {
                 String key = directory.read(FirstBootFiles.publicKey(directory, host.name(), type));
-                known.append(
-                        SshClientFiles.knownHost(host.name(), host.address(), host.port(), key));
+                known.append(SshClientFiles.knownHost(host.name(), host.address(), host.port(), key));
             }
         }
         directory.write(directory.knownHosts(), known.toString());
-        each(
-                planned,
-                p -> {
-                    HostContainer.create(p.host(), container(image, network, p, hosts));
-                    HostContainer.start(p.host());
-                    p.host().awaitBoot(BOOT_TIMEOUT);
-                    if (!p.host().behindJump()) {
-                        ready(p.host());
-                    }
-                });
+        each(planned, p -> {
+            HostContainer.create(p.host(), container(image, network, p, hosts));
+            HostContainer.start(p.host());
+            p.host().awaitBoot(BOOT_TIMEOUT);
+            if (!p.host().behindJump()) {
+                ready(p.host());
+            }
+        });
         // Hosts behind the jump host are reachable only once it is up.
         each(hosts.stream().filter(LabHost::behindJump).toList(), HostStartup::ready);
         return new LabHosts(docker, directory, hosts);
@@ -160,14 +146,12 @@ final class HostStartup {
     }
 
     private static <T> void each(List<T> all, Step<T> step) throws Failure, InterruptedException {
-        Parallel.untilFailure(
-                all.stream()
-                        .<Parallel.Piece<T>>map(one ->
-                                () -> {
-                                    step.on(one);
-                                    return one;
-                                })
-                        .toList());
+        Parallel.untilFailure(all.stream()
+                .<Parallel.Piece<T>>map(one -> () -> {
+                    step.on(one);
+                    return one;
+                })
+                .toList());
     }
 
     private interface Step<T> {
@@ -178,14 +162,10 @@ final class HostStartup {
 
     private void seed(Planned planned, LabNetwork network) throws Failure, InterruptedException {
         FirstBootFiles.make(
-                directory,
-                planned.host().name(),
-                FirstBootScript.script(planned.options(), network.gateway()));
+                directory, planned.host().name(), FirstBootScript.script(planned.options(), network.gateway()));
     }
 
-    private List<String> container(
-            String image, LabNetwork network, Planned planned, List<LabHost> neighbours) {
-        return HostContainer.createArguments(
-                image, lab, network, planned.host(), planned.options(), neighbours);
+    private List<String> container(String image, LabNetwork network, Planned planned, List<LabHost> neighbours) {
+        return HostContainer.createArguments(image, lab, network, planned.host(), planned.options(), neighbours);
     }
 }

@@ -21,13 +21,13 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
 
     /** Captures the host's current state. */
     static HostStateSnapshot of(LabHost host) throws Failure, InterruptedException {
-        return parse(host.execChecked(script("state") + "state; echo @@files; files").out());
+        return parse(
+                host.execChecked(script("state") + "state; echo @@files; files").out());
     }
 
     /** Reads a script resource from {@code clean/}. */
     static String script(String name) {
-        try (InputStream in =
-                HostStateSnapshot.class.getResourceAsStream("clean/" + name + ".sh")) {
+        try (InputStream in = HostStateSnapshot.class.getResourceAsStream("clean/" + name + ".sh")) {
             if (in == null) {
                 throw new IllegalStateException("missing resource clean/" + name + ".sh");
             }
@@ -53,8 +53,7 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
         }
         sections.put(name, text.toString());
         return new HostStateSnapshot(
-                sections,
-                FileMetadataSnapshot.parse(output.substring(files + "@@files\n".length())));
+                sections, FileMetadataSnapshot.parse(output.substring(files + "@@files\n".length())));
     }
 
     String section(String name) {
@@ -67,12 +66,8 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
         for (String section : SECTIONS) {
             List<String> before = clean.section(section).lines().toList();
             List<String> after = section(section).lines().toList();
-            after.stream()
-                    .filter(l -> !before.contains(l))
-                    .forEach(l -> all.add(section + ": + " + l));
-            before.stream()
-                    .filter(l -> !after.contains(l))
-                    .forEach(l -> all.add(section + ": - " + l));
+            after.stream().filter(l -> !before.contains(l)).forEach(l -> all.add(section + ": + " + l));
+            before.stream().filter(l -> !after.contains(l)).forEach(l -> all.add(section + ": - " + l));
         }
         FileMetadataSnapshot.Difference difference = files.unlike(clean.files);
         if (!difference.none()) {

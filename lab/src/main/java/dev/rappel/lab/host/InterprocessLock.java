@@ -29,8 +29,7 @@ final class InterprocessLock implements AutoCloseable {
     static InterprocessLock hold(Path file) throws Failure, InterruptedException {
         try {
             Files.createDirectories(file.getParent());
-            FileChannel channel =
-                    FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             boolean held = false;
             try {
                 long limit = System.nanoTime() + TIMEOUT.toNanos();

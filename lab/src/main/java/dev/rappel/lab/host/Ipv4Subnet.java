@@ -30,8 +30,7 @@ record Ipv4Subnet(long base, int bits) {
         Optional<Long> address = number(halves[0]);
         try {
             int bits = halves.length == 2 ? Integer.parseInt(halves[1]) : 32;
-            return address.filter(a -> bits >= 0 && bits <= 32)
-                    .map(a -> new Ipv4Subnet(a & mask(bits), bits));
+            return address.filter(a -> bits >= 0 && bits <= 32).map(a -> new Ipv4Subnet(a & mask(bits), bits));
         } catch (NumberFormatException e) {
             return Optional.empty();
         }

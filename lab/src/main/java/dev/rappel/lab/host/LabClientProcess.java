@@ -29,8 +29,7 @@ public record LabClientProcess(ProcessHandle process, String program) {
     private static final Pattern USER = Pattern.compile("\\(\"([^\"]*)\",pid=(\\d+),");
 
     /** Finds the clients of a lab. Other users' processes are visible only to root. */
-    public static List<LabClientProcess> of(DockerCli docker, String lab)
-            throws Failure, InterruptedException {
+    public static List<LabClientProcess> of(DockerCli docker, String lab) throws Failure, InterruptedException {
         Optional<LabNetwork> network = LabNetwork.of(docker, lab);
         if (network.isEmpty() || !LocalMachine.real().has("ss")) {
             return List.of();

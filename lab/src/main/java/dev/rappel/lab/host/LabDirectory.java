@@ -70,17 +70,7 @@ public record LabDirectory(String lab, Path path) {
             } catch (IOException e) {
                 throw unwritable(e);
             }
-            LocalCommand.of(
-                            "ssh-keygen",
-                            "-q",
-                            "-t",
-                            type,
-                            "-N",
-                            "",
-                            "-C",
-                            comment,
-                            "-f",
-                            file.toString())
+            LocalCommand.of("ssh-keygen", "-q", "-t", type, "-N", "", "-C", comment, "-f", file.toString())
                     .expect();
         }
         return file;
@@ -105,20 +95,14 @@ public record LabDirectory(String lab, Path path) {
     void write(Path file, byte[] bytes) throws Failure {
         try {
             Files.createDirectories(file.getParent());
-            Path part =
-                    Files.createTempFile(
-                            file.getParent(),
-                            file.getFileName().toString(),
-                            ".part",
-                            PosixFilePermissions.asFileAttribute(
-                                    Set.copyOf(PosixFilePermissions.fromString("rw-------"))));
+            Path part = Files.createTempFile(
+                    file.getParent(),
+                    file.getFileName().toString(),
+                    ".part",
+                    PosixFilePermissions.asFileAttribute(Set.copyOf(PosixFilePermissions.fromString("rw-------"))));
             try {
                 Files.write(part, bytes);
-                Files.move(
-                        part,
-                        file,
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING);
+                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             } finally {
                 Files.deleteIfExists(part);
             }

@@ -23,13 +23,12 @@ final class LabDockerDaemon {
      * Paths that dockerd creates outside its data directory. They are removed unless they existed
      * before.
      */
-    private static final List<Path> CREATED_PATHS =
-            List.of(
-                    Path.of("/etc/docker"),
-                    Path.of("/opt/containerd"),
-                    Path.of("/run/docker"),
-                    Path.of("/run/docker.sock"),
-                    Path.of("/sys/class/net/docker0"));
+    private static final List<Path> CREATED_PATHS = List.of(
+            Path.of("/etc/docker"),
+            Path.of("/opt/containerd"),
+            Path.of("/run/docker"),
+            Path.of("/run/docker.sock"),
+            Path.of("/sys/class/net/docker0"));
 
     private final LocalMachine machine;
     private final Path directory;
@@ -49,12 +48,10 @@ final class LabDockerDaemon {
     void start() throws Failure, InterruptedException {
         try {
             Files.createDirectories(directory);
-            List<String> created =
-                    new ArrayList<>(
-                            CREATED_PATHS.stream()
-                                    .filter(p -> !Files.exists(p))
-                                    .map(Path::toString)
-                                    .toList());
+            List<String> created = new ArrayList<>(CREATED_PATHS.stream()
+                    .filter(p -> !Files.exists(p))
+                    .map(Path::toString)
+                    .toList());
             created.addAll(DockerFirewallCleanup.beforeDocker(machine).stream().toList());
             Path pidFile = directory.resolve("dockerd.pid");
             Files.deleteIfExists(pidFile);
@@ -136,10 +133,9 @@ final class LabDockerDaemon {
         if (!CREATED_PATHS.contains(Path.of(leftover)) || !Files.exists(Path.of(leftover))) {
             return;
         }
-        List<String> words =
-                leftover.startsWith("/sys/class/net/")
-                        ? List.of("ip", "link", "delete", "docker0")
-                        : List.of("rm", "-rf", "--one-file-system", leftover);
+        List<String> words = leftover.startsWith("/sys/class/net/")
+                ? List.of("ip", "link", "delete", "docker0")
+                : List.of("rm", "-rf", "--one-file-system", leftover);
         machine.run(words, GRACE).ok();
     }
 

@@ -90,8 +90,7 @@ public final class LabHost {
      * Runs an {@code sh} script as root through Docker, with arguments $1, $2, …, empty standard
      * input and a one-minute timeout.
      */
-    public LocalCommand.Result exec(String script, String... args)
-            throws Failure, InterruptedException {
+    public LocalCommand.Result exec(String script, String... args) throws Failure, InterruptedException {
         return script(script, args).within(EXEC_TIMEOUT).run();
     }
 
@@ -100,8 +99,7 @@ public final class LabHost {
      * timeout, input or listener.
      */
     public LocalCommand script(String script, String... args) {
-        List<String> words =
-                new ArrayList<>(List.of("exec", "-i", container(), "sh", "-c", script, "sh"));
+        List<String> words = new ArrayList<>(List.of("exec", "-i", container(), "sh", "-c", script, "sh"));
         words.addAll(Arrays.asList(args));
         return docker.command(words).within(EXEC_TIMEOUT);
     }
@@ -122,28 +120,20 @@ public final class LabHost {
      * login shell interprets the command line.
      */
     public LocalCommand ssh(String commandLine) {
-        return LocalCommand.of(
-                        "ssh",
-                        "-F",
-                        directory.sshConfig().toString(),
-                        "-o",
-                        "BatchMode=yes",
-                        name,
-                        commandLine)
+        return LocalCommand.of("ssh", "-F", directory.sshConfig().toString(), "-o", "BatchMode=yes", name, commandLine)
                 .within(EXEC_TIMEOUT);
     }
 
-    private static final String PUT =
-            """
-            set -eu
-            mkdir -p "$(dirname "$1")"
-            part=$(mktemp "$1.XXXXXX")
-            trap 'rm -f "$part"' EXIT
-            cat >"$part"
-            chmod "$2" "$part"
-            chown "$3" "$part"
-            mv -f "$part" "$1"
-            """;
+    private static final String PUT = """
+        set -eu
+        mkdir -p "$(dirname "$1")"
+        part=$(mktemp "$1.XXXXXX")
+        trap 'rm -f "$part"' EXIT
+        cat >"$part"
+        chmod "$2" "$part"
+        chown "$3" "$part"
+        mv -f "$part" "$1"
+        """;
 
     /**
      * Copies a local file to the host atomically, creating missing directories.
@@ -151,15 +141,13 @@ public final class LabHost {
      * @param mode as for chmod: "0755"
      * @param owner as for chown: "root:root"
      */
-    public void put(Path local, String remote, String mode, String owner)
-            throws Failure, InterruptedException {
+    public void put(Path local, String remote, String mode, String owner) throws Failure, InterruptedException {
         LocalCommand put = script(PUT, remote, mode, owner).input(local);
         check(remote, put.within(Duration.ofMinutes(2)).run());
     }
 
     /** Like {@link #put}, but writes a string as UTF-8. */
-    public void putText(String text, String remote, String mode, String owner)
-            throws Failure, InterruptedException {
+    public void putText(String text, String remote, String mode, String owner) throws Failure, InterruptedException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         check(remote, script(PUT, remote, mode, owner).input(bytes).run());
     }
@@ -180,19 +168,18 @@ public final class LabHost {
         long end = System.nanoTime() + limit.toNanos();
         LocalCommand.Result last;
         do {
-            last =
-                    LocalCommand.of(
-                                    "ssh",
-                                    "-F",
-                                    directory.sshConfig().toString(),
-                                    "-o",
-                                    "BatchMode=yes",
-                                    "-o",
-                                    "ConnectTimeout=3",
-                                    name,
-                                    "true")
-                            .within(limit.plusSeconds(5))
-                            .run();
+            last = LocalCommand.of(
+                            "ssh",
+                            "-F",
+                            directory.sshConfig().toString(),
+                            "-o",
+                            "BatchMode=yes",
+                            "-o",
+                            "ConnectTimeout=3",
+                            name,
+                            "true")
+                    .within(limit.plusSeconds(5))
+                    .run();
             if (last.ok()) {
                 return;
             }
@@ -217,12 +204,7 @@ public final class LabHost {
             TimeUnit.MILLISECONDS.sleep(50);
         } while (System.nanoTime() < end);
         throw Failure.of(Failure.Kind.FAILED, "host " + name + " did not finish booting")
-                .why(
-                        "systemd reports "
-                                + (state.isEmpty() ? "nothing" : state)
-                                + " after "
-                                + limit.toSeconds()
-                                + " s")
+                .why("systemd reports " + (state.isEmpty() ? "nothing" : state) + " after " + limit.toSeconds() + " s")
                 .help("docker logs " + container())
                 .evidence(evidence());
     }
@@ -252,9 +234,10 @@ public final class LabHost {
     private List<String> evidence() throws InterruptedException {
         List<String> lines = new ArrayList<>();
         try {
-            lines.addAll(docker.command("logs", "--tail", "5", container()).run().lastLines(5));
             lines.addAll(
-                    exec("systemctl --failed --no-legend; journalctl -n 8 -o cat").lastLines(12));
+                    docker.command("logs", "--tail", "5", container()).run().lastLines(5));
+            lines.addAll(exec("systemctl --failed --no-legend; journalctl -n 8 -o cat")
+                    .lastLines(12));
         } catch (Failure e) {
             lines.add(e.what());
         }

@@ -44,11 +44,7 @@ public final class LabHosts {
      * @throws Failure if a lab with this name already exists or a host does not start
      */
     public static LabHosts up(
-            DockerCli docker,
-            CacheDirectory cache,
-            String lab,
-            List<HostSpec> specs,
-            ProgressListener progress)
+            DockerCli docker, CacheDirectory cache, String lab, List<HostSpec> specs, ProgressListener progress)
             throws Failure, InterruptedException {
         HostSpecCheck.checkLab(lab);
         HostSpecCheck.check(specs);
@@ -59,41 +55,36 @@ public final class LabHosts {
     public static Optional<LabHosts> of(DockerCli docker, CacheDirectory cache, String lab)
             throws Failure, InterruptedException {
         LabDirectory folder = LabDirectory.of(cache, lab);
-        List<String> containers =
-                docker.lines("ps", "-aq", "--filter", "label=" + DockerLabels.LAB + "=" + lab);
+        List<String> containers = docker.lines("ps", "-aq", "--filter", "label=" + DockerLabels.LAB + "=" + lab);
         if (containers.isEmpty()) {
             return Optional.empty();
         }
-        List<String> inspect =
-                new ArrayList<>(
-                        List.of(
-                                "inspect",
-                                "--format",
-                                "{{range .NetworkSettings.Networks}}{{.IPAMConfig.IPv4Address}}{{end}}"
-                                        + label(DockerLabels.HOST)
-                                        + label(DockerLabels.PORT)
-                                        + label(DockerLabels.USER)
-                                        + label(DockerLabels.JUMP)));
+        List<String> inspect = new ArrayList<>(List.of(
+                "inspect",
+                "--format",
+                "{{range .NetworkSettings.Networks}}{{.IPAMConfig.IPv4Address}}{{end}}"
+                        + label(DockerLabels.HOST)
+                        + label(DockerLabels.PORT)
+                        + label(DockerLabels.USER)
+                        + label(DockerLabels.JUMP)));
         inspect.addAll(containers);
         List<LabHost> hosts = new ArrayList<>();
         for (String line : docker.command(inspect).expect().out().lines().toList()) {
             String[] words = line.split(" ", -1);
             if (words.length == 5) {
-                hosts.add(
-                        new LabHost(
-                                docker,
-                                folder,
-                                words[1],
-                                words[0],
-                                Integer.parseInt(words[2]),
-                                words[3],
-                                Boolean.parseBoolean(words[4])));
+                hosts.add(new LabHost(
+                        docker,
+                        folder,
+                        words[1],
+                        words[0],
+                        Integer.parseInt(words[2]),
+                        words[3],
+                        Boolean.parseBoolean(words[4])));
             }
         }
         // Addresses were assigned in the order of the specs.
-        hosts.sort(
-                Comparator.comparing(
-                        h -> Ipv4Subnet.of(h.address()).map(Ipv4Subnet::base).orElse(0L)));
+        hosts.sort(Comparator.comparing(
+                h -> Ipv4Subnet.of(h.address()).map(Ipv4Subnet::base).orElse(0L)));
         return Optional.of(new LabHosts(docker, folder, hosts));
     }
 
@@ -105,17 +96,8 @@ public final class LabHosts {
     public static List<String> labs(DockerCli docker) throws Failure, InterruptedException {
         TreeSet<String> names = new TreeSet<>();
         String label = "{{.Label \"" + DockerLabels.LAB + "\"}}";
-        names.addAll(
-                docker.lines(
-                        "ps", "-a", "--filter", "label=" + DockerLabels.LAB, "--format", label));
-        names.addAll(
-                docker.lines(
-                        "network",
-                        "ls",
-                        "--filter",
-                        "label=" + DockerLabels.LAB,
-                        "--format",
-                        label));
+        names.addAll(docker.lines("ps", "-a", "--filter", "label=" + DockerLabels.LAB, "--format", label));
+        names.addAll(docker.lines("network", "ls", "--filter", "label=" + DockerLabels.LAB, "--format", label));
         return List.copyOf(names);
     }
 
@@ -124,18 +106,14 @@ public final class LabHosts {
      *
      * @return the number of hosts removed
      */
-    public static int down(
-            DockerCli docker, CacheDirectory cache, String lab, ProgressListener progress)
+    public static int down(DockerCli docker, CacheDirectory cache, String lab, ProgressListener progress)
             throws Failure, InterruptedException {
         HostSpecCheck.checkLab(lab);
         try (var step = progress.start("removing lab " + lab)) {
             String filter = "label=" + DockerLabels.LAB + "=" + lab;
             List<String> containers = docker.lines("ps", "-aq", "--filter", filter);
             remove(docker, List.of("rm", "-f", "-v"), containers);
-            remove(
-                    docker,
-                    List.of("network", "rm"),
-                    docker.lines("network", "ls", "-q", "--filter", filter));
+            remove(docker, List.of("network", "rm"), docker.lines("network", "ls", "-q", "--filter", filter));
             LabDirectory.of(cache, lab).delete();
             step.done(containers.size() + " hosts");
             return containers.size();
@@ -151,9 +129,7 @@ public final class LabHosts {
         words.addAll(what);
         LocalCommand.Result result = docker.command(words).run();
         // Another process may have removed it concurrently, which is fine.
-        if (!result.ok()
-                && !result.err().contains("No such")
-                && !result.err().contains("not found")) {
+        if (!result.ok() && !result.err().contains("No such") && !result.err().contains("not found")) {
             throw Failure.of(Failure.Kind.STUCK, "cannot remove the lab completely")
                     .why(String.join(" ", result.lastLines(1)))
                     .help("fix the cause, then run rappel lab down again");
@@ -174,15 +150,11 @@ public final class LabHosts {
         return all.stream()
                 .filter(h -> h.name().equals(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        Failure.of(
-                                        Failure.Kind.USAGE,
-                                        "lab %s has no host %s".formatted(directory.lab(), name))
-                                .help(
-                                        "hosts: "
-                                                + String.join(
-                                                        ", ",
-                                                        all.stream().map(LabHost::name).toList())));
+                .orElseThrow(() -> Failure.of(
+                                Failure.Kind.USAGE, "lab %s has no host %s".formatted(directory.lab(), name))
+                        .help("hosts: "
+                                + String.join(
+                                        ", ", all.stream().map(LabHost::name).toList())));
     }
 
     public LabDirectory directory() {

@@ -37,8 +37,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
      *
      * @param attempt see {@link DockerLabels#ATTEMPT}
      */
-    static LabNetwork make(DockerCli docker, String lab, String attempt)
-            throws Failure, InterruptedException {
+    static LabNetwork make(DockerCli docker, String lab, String attempt) throws Failure, InterruptedException {
         List<Ipv4Subnet> taken = taken(docker);
         String last = "";
         int tries = 0;
@@ -68,23 +67,16 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
     }
 
     /** Returns the network of a lab, if it exists. */
-    static Optional<LabNetwork> of(DockerCli docker, String lab)
-            throws Failure, InterruptedException {
-        LocalCommand.Result result =
-                docker.command(
-                                "network",
-                                "inspect",
-                                "--format",
-                                "{{range .IPAM.Config}}{{.Subnet}}{{end}}",
-                                nameFor(lab))
-                        .run();
+    static Optional<LabNetwork> of(DockerCli docker, String lab) throws Failure, InterruptedException {
+        LocalCommand.Result result = docker.command(
+                        "network", "inspect", "--format", "{{range .IPAM.Config}}{{.Subnet}}{{end}}", nameFor(lab))
+                .run();
         return result.ok()
                 ? Ipv4Subnet.of(result.out()).map(subnet -> new LabNetwork(nameFor(lab), subnet))
                 : Optional.empty();
     }
 
-    private static LocalCommand.Result create(
-            DockerCli docker, String lab, String attempt, Ipv4Subnet subnet)
+    private static LocalCommand.Result create(DockerCli docker, String lab, String attempt, Ipv4Subnet subnet)
             throws Failure, InterruptedException {
         return docker.command(
                         "network",
@@ -106,13 +98,8 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
     /** Returns the subnets in use by Docker networks and by this machine's addresses and routes. */
     static List<Ipv4Subnet> taken(DockerCli docker) throws Failure, InterruptedException {
         List<Ipv4Subnet> all = new ArrayList<>();
-        List<String> inspect =
-                new ArrayList<>(
-                        List.of(
-                                "network",
-                                "inspect",
-                                "--format",
-                                "{{range .IPAM.Config}}{{.Subnet}}\n{{end}}"));
+        List<String> inspect = new ArrayList<>(
+                List.of("network", "inspect", "--format", "{{range .IPAM.Config}}{{.Subnet}}\n{{end}}"));
         inspect.addAll(docker.lines("network", "ls", "-q"));
         // A network may disappear between the two commands; the output for the others is still
         // valid.
@@ -153,9 +140,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
                     .map(line -> line.strip().split("\\s+"))
                     .filter(columns -> columns.length > 7)
                     .map(columns ->
-                            new Ipv4Subnet(
-                                    parseLittleEndian(columns[1]),
-                                    Long.bitCount(parseLittleEndian(columns[7]))))
+                            new Ipv4Subnet(parseLittleEndian(columns[1]), Long.bitCount(parseLittleEndian(columns[7]))))
                     .filter(subnet -> subnet.bits() > 0)
                     .toList();
         } catch (IOException e) {
@@ -165,7 +150,6 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
     }
 
     private static long parseLittleEndian(String hexadecimal) {
-        return Integer.toUnsignedLong(
-                Integer.reverseBytes(Integer.parseUnsignedInt(hexadecimal, 16)));
+        return Integer.toUnsignedLong(Integer.reverseBytes(Integer.parseUnsignedInt(hexadecimal, 16)));
     }
 }

@@ -31,8 +31,7 @@ final class LocalAptInstaller {
     boolean possible() {
         return machine.root()
                 && machine.has("apt-get")
-                && machine.distribution().stream()
-                        .anyMatch(id -> id.equals("debian") || id.equals("ubuntu"));
+                && machine.distribution().stream().anyMatch(id -> id.equals("debian") || id.equals("ubuntu"));
     }
 
     /**
@@ -41,8 +40,7 @@ final class LocalAptInstaller {
      */
     void install(List<String> packages) throws Failure, InterruptedException {
         try (var step = progress.start("installing " + String.join(", ", packages))) {
-            List<String> install =
-                    new ArrayList<>(List.of("install", "-y", "--no-install-recommends"));
+            List<String> install = new ArrayList<>(List.of("install", "-y", "--no-install-recommends"));
             install.addAll(packages);
             run(List.of("update"), packages, step);
             run(install, packages, step);
@@ -56,24 +54,18 @@ final class LocalAptInstaller {
         // Wait for any concurrent apt-get, such as an unattended upgrade.
         all.addAll(List.of("-o", "DPkg::Lock::Timeout=120"));
         all.addAll(args);
-        LocalCommand command =
-                LocalCommand.of(all)
-                        .with("DEBIAN_FRONTEND", "noninteractive")
-                        .with("LC_ALL", "C.UTF-8")
-                        .within(TIMEOUT)
-                        .onLine(step::now);
+        LocalCommand command = LocalCommand.of(all)
+                .with("DEBIAN_FRONTEND", "noninteractive")
+                .with("LC_ALL", "C.UTF-8")
+                .within(TIMEOUT)
+                .onLine(step::now);
         LocalCommand.Result result = machine.run(all, command);
         Path log = cache.root().resolve("apt.log");
         appendToLog(log, result);
         if (!result.ok()) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "cannot install " + String.join(", ", packages) + " with apt-get")
+            throw Failure.of(Failure.Kind.FAILED, "cannot install " + String.join(", ", packages) + " with apt-get")
                     .why("apt-get " + args.getFirst() + " exited with status " + result.status())
-                    .help(
-                            "the full output is in "
-                                    + log
-                                    + "; you can also install the packages manually")
+                    .help("the full output is in " + log + "; you can also install the packages manually")
                     .evidence(result.lastLines(10));
         }
     }

@@ -29,11 +29,9 @@ interface LocalMachine {
      * Runs a command. The arguments are passed separately because {@link LocalCommand} does not
      * expose them.
      */
-    LocalCommand.Result run(List<String> args, LocalCommand command)
-            throws Failure, InterruptedException;
+    LocalCommand.Result run(List<String> args, LocalCommand command) throws Failure, InterruptedException;
 
-    default LocalCommand.Result run(List<String> args, Duration limit)
-            throws Failure, InterruptedException {
+    default LocalCommand.Result run(List<String> args, Duration limit) throws Failure, InterruptedException {
         return run(args, LocalCommand.of(args).within(limit));
     }
 

@@ -14,10 +14,7 @@ final class SshClientFiles {
      */
     static String knownHost(String name, String address, int port, String publicKey) {
         String[] words = publicKey.strip().split(" ", 3);
-        String names =
-                port == 22
-                        ? name + "," + address
-                        : "[%s]:%d,[%s]:%d".formatted(name, port, address, port);
+        String names = port == 22 ? name + "," + address : "[%s]:%d,[%s]:%d".formatted(name, port, address, port);
         return names + " " + words[0] + " " + words[1] + "\n";
     }
 

@@ -17,13 +17,12 @@ public final class KubeadmEtcdHost {
     /** The staging directory on the host for installation files. */
     private static final String STAGING_DIR = "/root/kubernetes";
 
-    private static final String COPY =
-            """
-            set -o pipefail
-            container=$1 folder=$2 to=$3
-            shift 3
-            tar -c -C "$folder" "$@" | docker exec -i "$container" sh -c 'mkdir -p "$1" && tar -x -C "$1"' sh "$to"
-            """;
+    private static final String COPY = """
+        set -o pipefail
+        container=$1 folder=$2 to=$3
+        shift 3
+        tar -c -C "$folder" "$@" | docker exec -i "$container" sh -c 'mkdir -p "$1" && tar -x -C "$1"' sh "$to"
+        """;
 
     private final LabHost host;
 
@@ -32,27 +31,24 @@ public final class KubeadmEtcdHost {
     }
 
     /** Installs kubelet, kubeadm, containerd and the release's etcd image. */
-    public void install(Release release, ProgressListener.Step step)
-            throws Failure, InterruptedException {
+    public void install(Release release, ProgressListener.Step step) throws Failure, InterruptedException {
         NodePackageCache packages = NodePackageCache.get(host, step);
         String image = packages.image(release).getFileName().toString();
         runChecked(
                 "installing a kubelet",
-                LocalCommand.of(
-                        List.of(
-                                "bash",
-                                "-c",
-                                COPY,
-                                "bash",
-                                host.container(),
-                                packages.directory().toString(),
-                                STAGING_DIR,
-                                "bin",
-                                "debs",
-                                "pause.tar",
-                                image)));
-        runChecked(
-                "installing a kubelet", host.script(NodePackageCache.text("node.sh"), STAGING_DIR));
+                LocalCommand.of(List.of(
+                        "bash",
+                        "-c",
+                        COPY,
+                        "bash",
+                        host.container(),
+                        packages.directory().toString(),
+                        STAGING_DIR,
+                        "bin",
+                        "debs",
+                        "pause.tar",
+                        image)));
+        runChecked("installing a kubelet", host.script(NodePackageCache.text("node.sh"), STAGING_DIR));
         runChecked("installing a kubelet", host.script("rm -rf \"$1\"", STAGING_DIR));
     }
 
@@ -62,8 +58,7 @@ public final class KubeadmEtcdHost {
      * @param files a tar archive containing the cluster's CA at the path that kubeadm expects
      * @param options the etcd options that kubeadm does not set itself
      */
-    public void start(Release release, byte[] files, Map<String, String> options)
-            throws Failure, InterruptedException {
+    public void start(Release release, byte[] files, Map<String, String> options) throws Failure, InterruptedException {
         List<String> args = new ArrayList<>(List.of(host.name(), host.address()));
         args.add(release.version() + "-0");
         options.forEach((name, value) -> args.add(name + "=" + value));
@@ -73,8 +68,7 @@ public final class KubeadmEtcdHost {
                         .input(files));
     }
 
-    private void runChecked(String what, LocalCommand command)
-            throws Failure, InterruptedException {
+    private void runChecked(String what, LocalCommand command) throws Failure, InterruptedException {
         LocalCommand.Result result = command.within(TIMEOUT).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, host.name() + ": " + what + " failed")

@@ -74,11 +74,7 @@ public final class NodePackageCache {
         // Hosts request the image concurrently.
         synchronized (NodePackageCache.class) {
             if (!Files.exists(archive)) {
-                run(
-                        "image.sh",
-                        imageName(release),
-                        release.folder().toString(),
-                        archive.toString());
+                run("image.sh", imageName(release), release.folder().toString(), archive.toString());
             }
         }
         return archive;
@@ -90,20 +86,16 @@ public final class NodePackageCache {
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot create " + directory).cause(e);
         }
-        LocalCommand.Result result =
-                LocalCommand.of(
-                                Stream.concat(
-                                                Stream.of("bash", "-c", text(script), "bash"),
-                                                Stream.of(arguments))
-                                        .toList())
-                        .in(directory)
-                        .within(TIMEOUT)
-                        .run();
+        LocalCommand.Result result = LocalCommand.of(
+                        Stream.concat(Stream.of("bash", "-c", text(script), "bash"), Stream.of(arguments))
+                                .toList())
+                .in(directory)
+                .within(TIMEOUT)
+                .run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot download the Kubernetes node packages")
                     .why(String.join(" ", result.lastLines(1)))
-                    .help(
-                            "this requires micromamba, go and docker on this machine, and access to their registries")
+                    .help("this requires micromamba, go and docker on this machine, and access to their registries")
                     .evidence(result.lastLines(15));
         }
     }
@@ -111,8 +103,7 @@ public final class NodePackageCache {
     /** Reads a script resource of this package. */
     static String text(String name) {
         try (InputStream in = NodePackageCache.class.getResourceAsStream(name)) {
-            return new String(
-                    Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

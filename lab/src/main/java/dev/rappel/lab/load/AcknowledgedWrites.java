@@ -59,8 +59,7 @@ final class AcknowledgedWrites {
     synchronized void attempt(String key, long sequence) {
         Entry entry = entries.computeIfAbsent(key, Entry::new);
         if (entry.open != NONE) {
-            throw new IllegalStateException(
-                    key + " has an unacknowledged attempt and must not be written again");
+            throw new IllegalStateException(key + " has an unacknowledged attempt and must not be written again");
         }
         if (sequence <= entry.acknowledged) {
             throw new IllegalStateException(key + ": sequence numbers must increase");
@@ -115,9 +114,7 @@ final class AcknowledgedWrites {
      */
     synchronized boolean mayBeFound(Promise before, long found) {
         Entry entry = entries.get(before.key());
-        return entry != null
-                && found >= before.sequence()
-                && found <= Math.max(entry.acknowledged, entry.open);
+        return entry != null && found >= before.sequence() && found <= Math.max(entry.acknowledged, entry.open);
     }
 
     /** Returns every acknowledged key with its expected value, in etcd's key order. */

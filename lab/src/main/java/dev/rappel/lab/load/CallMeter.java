@@ -53,8 +53,7 @@ final class CallMeter {
     }
 
     void failed(ErrorKind kind, long endNanos) {
-        ErrorKind kept =
-                errors.containsKey(kind) || errors.size() < MAX_ERROR_KINDS ? kind : OTHERS;
+        ErrorKind kept = errors.containsKey(kind) || errors.size() < MAX_ERROR_KINDS ? kind : OTHERS;
         Errors counter = errors.computeIfAbsent(kept, _ -> new Errors(endNanos));
         counter.count++;
         counter.lastNanos = endNanos;
@@ -81,24 +80,20 @@ final class CallMeter {
     CallFigures figures(long nowNanos, RunClock clock) {
         boolean openIsLongest = nowNanos - sinceNanos > gapNanos;
         double seconds = Math.max(1, nowNanos - beganNanos) / 1e9;
-        List<CallFigures.ErrorCount> counts =
-                errors.entrySet().stream()
-                        .map(e ->
-                                new CallFigures.ErrorCount(
-                                        e.getKey(),
-                                        e.getValue().count,
-                                        clock.at(e.getValue().firstNanos),
-                                        clock.at(e.getValue().lastNanos)))
-                        .sorted(
-                                Comparator.comparingLong(CallFigures.ErrorCount::count)
-                                        .reversed()
-                                        .thenComparing(CallFigures.ErrorCount::kind))
-                        .toList();
+        List<CallFigures.ErrorCount> counts = errors.entrySet().stream()
+                .map(e -> new CallFigures.ErrorCount(
+                        e.getKey(),
+                        e.getValue().count,
+                        clock.at(e.getValue().firstNanos),
+                        clock.at(e.getValue().lastNanos)))
+                .sorted(Comparator.comparingLong(CallFigures.ErrorCount::count)
+                        .reversed()
+                        .thenComparing(CallFigures.ErrorCount::kind))
+                .toList();
         return new CallFigures(
                 ok,
                 counts,
-                new CallFigures.Gap(
-                        clock.at(openIsLongest ? sinceNanos : gapFromNanos), longestGap(nowNanos)),
+                new CallFigures.Gap(clock.at(openIsLongest ? sinceNanos : gapFromNanos), longestGap(nowNanos)),
                 latencies.within(0.50),
                 latencies.within(0.99),
                 latencies.longest(),

@@ -31,8 +31,7 @@ final class CallRecorder {
         this.clock = clock;
         long now = clock.now();
         this.overall = new Phase("", now, new CallMeter(now, true), new CallMeter(now, true));
-        this.current =
-                new Phase(firstPhase, now, new CallMeter(now, true), new CallMeter(now, true));
+        this.current = new Phase(firstPhase, now, new CallMeter(now, true), new CallMeter(now, true));
     }
 
     synchronized void ok(Side side, long startNanos, long endNanos) {

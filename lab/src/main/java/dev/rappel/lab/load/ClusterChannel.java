@@ -38,25 +38,20 @@ final class ClusterChannel implements AutoCloseable {
     ClusterChannel(List<URI> endpoints, Optional<SslContext> tls, Duration deadline) {
         this.deadline = deadline;
         // This scheme selects jetcd's resolver, which accepts multiple addresses.
-        String target =
-                endpoints.stream()
-                        .map(EndpointChannel::address)
-                        .collect(joining(",", "ip:///", ""));
-        this.channel =
-                EndpointChannel.channel(target, tls)
-                        .defaultLoadBalancingPolicy("round_robin")
-                        .keepAliveTime(KEEP_ALIVE_TIME.toSeconds(), TimeUnit.SECONDS)
-                        .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                        .directExecutor()
-                        .build();
+        String target = endpoints.stream().map(EndpointChannel::address).collect(joining(",", "ip:///", ""));
+        this.channel = EndpointChannel.channel(target, tls)
+                .defaultLoadBalancingPolicy("round_robin")
+                .keepAliveTime(KEEP_ALIVE_TIME.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .directExecutor()
+                .build();
     }
 
     CompletableFuture<PutResponse> put(String key, byte[] value) {
-        PutRequest request =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFrom(value))
-                        .build();
+        PutRequest request = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(value))
+                .build();
         Answer<PutResponse> response = new Answer<>();
         stub().put(request, response);
         return response.future;

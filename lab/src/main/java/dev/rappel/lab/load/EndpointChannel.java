@@ -43,10 +43,9 @@ final class EndpointChannel implements AutoCloseable {
 
     /** Returns a builder with the settings that all channels share. */
     static NettyChannelBuilder channel(String target, Optional<SslContext> tls) {
-        NettyChannelBuilder builder =
-                NettyChannelBuilder.forTarget(target)
-                        .maxInboundMessageSize(MAX_RESPONSE_BYTES)
-                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
+        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(target)
+                .maxInboundMessageSize(MAX_RESPONSE_BYTES)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         tls.ifPresentOrElse(
                 context -> builder.negotiationType(NegotiationType.TLS).sslContext(context),
                 () -> builder.negotiationType(NegotiationType.PLAINTEXT));
@@ -58,10 +57,9 @@ final class EndpointChannel implements AutoCloseable {
     }
 
     EndpointStatus status(Duration deadline) {
-        StatusResponse response =
-                MaintenanceGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                        .status(StatusRequest.getDefaultInstance());
+        StatusResponse response = MaintenanceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                .status(StatusRequest.getDefaultInstance());
         return new EndpointStatus(
                 response.getHeader().getMemberId(),
                 response.getLeader(),
@@ -77,14 +75,12 @@ final class EndpointChannel implements AutoCloseable {
     }
 
     void delete(ByteString from, ByteString to, Duration deadline) {
-        var _ =
-                KVGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                        .deleteRange(
-                                DeleteRangeRequest.newBuilder()
-                                        .setKey(from)
-                                        .setRangeEnd(to)
-                                        .build());
+        var _ = KVGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                .deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(from)
+                        .setRangeEnd(to)
+                        .build());
     }
 
     /** Resets gRPC's reconnect backoff, so that an unavailable member is retried immediately. */

@@ -23,25 +23,20 @@ public record ErrorKind(String code, String reason) implements Comparable<ErrorK
             // gRPC's description has detailed timings; all that matters is whether the call reached
             // a member.
             case DEADLINE_EXCEEDED ->
-                    new ErrorKind(
-                            code,
-                            description.contains("_nanos=") && !description.contains("remote_addr=")
-                                    ? "no connection"
-                                    : "");
+                new ErrorKind(
+                        code,
+                        description.contains("_nanos=") && !description.contains("remote_addr=")
+                                ? "no connection"
+                                : "");
             case UNKNOWN ->
-                    new ErrorKind(
-                            code,
-                            shortened(
-                                    description.isEmpty()
-                                            ? rootCauseMessage(thrown)
-                                            : description));
+                new ErrorKind(code, shortened(description.isEmpty() ? rootCauseMessage(thrown) : description));
             case UNAVAILABLE ->
-                    new ErrorKind(
-                            code,
-                            shortened(
-                                    description.isEmpty() || description.startsWith("io exception")
-                                            ? rootCauseMessage(thrown)
-                                            : description));
+                new ErrorKind(
+                        code,
+                        shortened(
+                                description.isEmpty() || description.startsWith("io exception")
+                                        ? rootCauseMessage(thrown)
+                                        : description));
             default -> new ErrorKind(code, shortened(description));
         };
     }
@@ -59,16 +54,11 @@ public record ErrorKind(String code, String reason) implements Comparable<ErrorK
         if (line.startsWith(ETCD_PREFIX)) {
             line = line.substring(ETCD_PREFIX.length());
         }
-        line =
-                line.replaceAll(
-                                "\\S*(\\d+\\.\\d+\\.\\d+\\.\\d+|\\[[0-9a-fA-F:]+\\]|/[^\\s:]+):\\d+",
-                                "")
-                        .replaceAll("\\s+", " ")
-                        .replaceAll("[\\s:]+$", "")
-                        .strip();
-        return line.length() > MAX_REASON_LENGTH
-                ? line.substring(0, MAX_REASON_LENGTH - 1) + "…"
-                : line;
+        line = line.replaceAll("\\S*(\\d+\\.\\d+\\.\\d+\\.\\d+|\\[[0-9a-fA-F:]+\\]|/[^\\s:]+):\\d+", "")
+                .replaceAll("\\s+", " ")
+                .replaceAll("[\\s:]+$", "")
+                .strip();
+        return line.length() > MAX_REASON_LENGTH ? line.substring(0, MAX_REASON_LENGTH - 1) + "…" : line;
     }
 
     @Override

@@ -14,7 +14,8 @@ record KeyCleanup(LoadSpec spec, List<EndpointChannel> links) {
         ByteString end = KeyRangeEnd.endOf(from);
         for (int next = BATCH_SIZE; ; next += BATCH_SIZE) {
             boolean last = next >= inKeyOrder.size();
-            ByteString to = last ? end : ByteString.copyFromUtf8(inKeyOrder.get(next).key());
+            ByteString to =
+                    last ? end : ByteString.copyFromUtf8(inKeyOrder.get(next).key());
             if (!delete(from, to)) {
                 return false;
             }

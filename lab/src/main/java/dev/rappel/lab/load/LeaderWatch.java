@@ -65,16 +65,12 @@ final class LeaderWatch {
     }
 
     synchronized LeaderHistory leadership(RunClock clock) {
-        return new LeaderHistory(
-                terms.entrySet().stream()
-                        .map(e ->
-                                new LeaderHistory.Term(
-                                        e.getKey(),
-                                        Optional.of(e.getValue().leader)
-                                                .filter(id -> id != 0)
-                                                .map(EndpointStatus::hex),
-                                        clock.at(e.getValue().nanos)))
-                        .toList());
+        return new LeaderHistory(terms.entrySet().stream()
+                .map(e -> new LeaderHistory.Term(
+                        e.getKey(),
+                        Optional.of(e.getValue().leader).filter(id -> id != 0).map(EndpointStatus::hex),
+                        clock.at(e.getValue().nanos)))
+                .toList());
     }
 
     /** Returns the versions that each endpoint reported, in order. */

@@ -62,11 +62,8 @@ public final class LoadClient implements AutoCloseable {
         for (URI endpoint : spec.endpoints()) {
             channels.add(new EndpointChannel(endpoint, tls));
         }
-        LoadClient started =
-                new LoadClient(
-                        new LoadRunContext(spec),
-                        new ClusterChannel(spec.endpoints(), tls, spec.callDeadline()),
-                        channels);
+        LoadClient started = new LoadClient(
+                new LoadRunContext(spec), new ClusterChannel(spec.endpoints(), tls, spec.callDeadline()), channels);
         boolean ok = false;
         try {
             started.begin();
@@ -121,7 +118,8 @@ public final class LoadClient implements AutoCloseable {
     private void poll(EndpointChannel channel) {
         try {
             EndpointStatus status = channel.status(POLL_TIMEOUT);
-            run.leaders().status(channel.endpoint().toString(), status, run.clock().now());
+            run.leaders()
+                    .status(channel.endpoint().toString(), status, run.clock().now());
         } catch (StatusRuntimeException e) {
             // The member is unavailable; the writers' calls measure the impact.
             channel.resetBackoff();
@@ -159,13 +157,12 @@ public final class LoadClient implements AutoCloseable {
             if (error != null) {
                 throw new IllegalStateException("a load client thread failed", error);
             }
-            var outcome =
-                    new WriteVerifier(run.spec(), channels, run.clock())
-                            .verify(run.acknowledgedWrites().promises());
+            var outcome = new WriteVerifier(run.spec(), channels, run.clock())
+                    .verify(run.acknowledgedWrites().promises());
             LoadReport result = report(end, outcome, true);
             if (result.ok() && !run.spec().keepKeys()) {
-                boolean removed =
-                        new KeyCleanup(run.spec(), channels).sweep(run.acknowledgedWrites().promises());
+                boolean removed = new KeyCleanup(run.spec(), channels)
+                        .sweep(run.acknowledgedWrites().promises());
                 result = report(end, outcome, !removed);
             }
             report = result;

@@ -17,12 +17,8 @@ final class LoadClientTls {
      *     certificate
      */
     static SslContext of(ClientPemFiles files) throws Failure {
-        SslContextBuilder builder =
-                GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
-                        .trustManager(
-                                new PemFile(files.ca())
-                                        .certificates()
-                                        .toArray(X509Certificate[]::new));
+        SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
+                .trustManager(new PemFile(files.ca()).certificates().toArray(X509Certificate[]::new));
         if (files.own().isPresent()) {
             var own = files.own().get();
             X509Certificate[] chain =

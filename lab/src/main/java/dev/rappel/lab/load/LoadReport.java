@@ -41,8 +41,7 @@ public record LoadReport(
         boolean keysKept) {
 
     /** The statistics of one phase. */
-    public record Phase(
-            String name, Instant began, Duration lasted, CallFigures writes, CallFigures reads) {}
+    public record Phase(String name, Instant began, Duration lasted, CallFigures writes, CallFigures reads) {}
 
     /** The verdict on the whole run. */
     public enum Verdict {

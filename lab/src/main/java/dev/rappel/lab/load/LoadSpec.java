@@ -208,8 +208,7 @@ public record LoadSpec(
             throw usage("deadlines must be positive", "choose at least 1 ms");
         }
         if (prefix.isEmpty()) {
-            throw usage(
-                    "the key prefix is empty", "set a prefix; an empty one would match every key");
+            throw usage("the key prefix is empty", "set a prefix; an empty one would match every key");
         }
     }
 
@@ -220,6 +219,8 @@ public record LoadSpec(
     }
 
     private static Failure usage(String why, String help) {
-        return Failure.of(Failure.Kind.USAGE, "cannot start the load client").why(why).help(help);
+        return Failure.of(Failure.Kind.USAGE, "cannot start the load client")
+                .why(why)
+                .help(help);
     }
 }

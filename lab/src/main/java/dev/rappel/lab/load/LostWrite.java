@@ -17,12 +17,7 @@ import java.util.Optional;
  * @param revision the revision in the acknowledgement
  */
 public record LostWrite(
-        String key,
-        String expected,
-        Optional<String> found,
-        List<URI> members,
-        Instant acknowledged,
-        long revision) {
+        String key, String expected, Optional<String> found, List<URI> members, Instant acknowledged, long revision) {
     public LostWrite {
         members = List.copyOf(members);
     }

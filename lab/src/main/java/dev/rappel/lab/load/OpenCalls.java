@@ -36,19 +36,18 @@ final class OpenCalls {
     <A> State send(CompletableFuture<A> call, Consumer<A> onAnswer, Consumer<Throwable> onError)
             throws InterruptedException {
         permits.acquire();
-        CompletableFuture<State> handled =
-                call.handle((answer, thrown) -> {
-                    try {
-                        if (thrown == null) {
-                            onAnswer.accept(answer);
-                            return State.ANSWERED;
-                        }
-                        onError.accept(thrown);
-                        return State.FAILED;
-                    } finally {
-                        permits.release();
-                    }
-                });
+        CompletableFuture<State> handled = call.handle((answer, thrown) -> {
+            try {
+                if (thrown == null) {
+                    onAnswer.accept(answer);
+                    return State.ANSWERED;
+                }
+                onError.accept(thrown);
+                return State.FAILED;
+            } finally {
+                permits.release();
+            }
+        });
         try {
             return handled.get(waitTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

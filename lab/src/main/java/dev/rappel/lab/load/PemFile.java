@@ -66,11 +66,8 @@ record PemFile(Path path) {
                         return decode(info);
                     }
                     case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
-                            throw unusable("the private key is encrypted")
-                                    .help(
-                                            "remove the passphrase: openssl pkey -in "
-                                                    + path
-                                                    + " -out plain.key");
+                        throw unusable("the private key is encrypted")
+                                .help("remove the passphrase: openssl pkey -in " + path + " -out plain.key");
                     default -> {}
                 }
             }
@@ -95,8 +92,7 @@ record PemFile(Path path) {
             throw unusable("the private key is not RSA, EC or Ed25519");
         }
         try {
-            return KeyFactory.getInstance(name)
-                    .generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
+            return KeyFactory.getInstance(name).generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
         } catch (GeneralSecurityException e) {
             throw unusable("Java does not accept the " + name + " key");
         }

@@ -27,22 +27,20 @@ record ReportJson(LoadReport report) {
         figures(top.putObject("writes"), report.writes());
         figures(top.putObject("reads"), report.reads());
         ArrayNode phases = top.putArray("phases");
-        report.phases()
-                .forEach(phase -> {
-                    ObjectNode node = phases.addObject();
-                    node.put("name", phase.name());
-                    node.put("began", phase.began().toString());
-                    node.put("lastedMs", millis(phase.lasted()));
-                    figures(node.putObject("writes"), phase.writes());
-                    figures(node.putObject("reads"), phase.reads());
-                });
+        report.phases().forEach(phase -> {
+            ObjectNode node = phases.addObject();
+            node.put("name", phase.name());
+            node.put("began", phase.began().toString());
+            node.put("lastedMs", millis(phase.lasted()));
+            figures(node.putObject("writes"), phase.writes());
+            figures(node.putObject("reads"), phase.reads());
+        });
         leadership(top.putObject("leadership"));
         ObjectNode versions = top.putObject("versions");
-        report.versions()
-                .forEach((endpoint, seen) -> {
-                    ArrayNode node = versions.putArray(endpoint);
-                    seen.forEach(node::add);
-                });
+        report.versions().forEach((endpoint, seen) -> {
+            ArrayNode node = versions.putArray(endpoint);
+            seen.forEach(node::add);
+        });
         verification(top.putObject("verification"));
         lost(top.putArray("lost"));
         top.put("wrongReadCount", report.wrongReadCount());
@@ -62,26 +60,23 @@ record ReportJson(LoadReport report) {
                 .put("ms", millis(figures.longestGap().length()));
         ArrayNode errors = node.putArray("errors");
         figures.errors()
-                .forEach(error ->
-                        errors.addObject()
-                                .put("code", error.kind().code())
-                                .put("reason", error.kind().reason())
-                                .put("count", error.count())
-                                .put("first", error.first().toString())
-                                .put("last", error.last().toString()));
+                .forEach(error -> errors.addObject()
+                        .put("code", error.kind().code())
+                        .put("reason", error.kind().reason())
+                        .put("count", error.count())
+                        .put("first", error.first().toString())
+                        .put("last", error.last().toString()));
     }
 
     private void leadership(ObjectNode node) {
         node.put("changes", report.leadership().changes());
         ArrayNode terms = node.putArray("terms");
-        report.leadership()
-                .terms()
-                .forEach(term -> {
-                    ObjectNode one = terms.addObject();
-                    one.put("term", term.term());
-                    term.leader().ifPresent(id -> one.put("leader", id));
-                    one.put("seen", term.seen().toString());
-                });
+        report.leadership().terms().forEach(term -> {
+            ObjectNode one = terms.addObject();
+            one.put("term", term.term());
+            term.leader().ifPresent(id -> one.put("leader", id));
+            one.put("seen", term.seen().toString());
+        });
     }
 
     private void verification(ObjectNode node) {
@@ -89,14 +84,12 @@ record ReportJson(LoadReport report) {
         node.put("complete", report.verification().complete());
         node.put("tookMs", millis(report.verification().took()));
         ArrayNode members = node.putArray("members");
-        report.verification()
-                .members()
-                .forEach(member -> {
-                    ObjectNode one = members.addObject();
-                    one.put("endpoint", member.endpoint().toString());
-                    one.put("complete", member.complete());
-                    member.problem().ifPresent(kind -> one.put("problem", kind.toString()));
-                });
+        report.verification().members().forEach(member -> {
+            ObjectNode one = members.addObject();
+            one.put("endpoint", member.endpoint().toString());
+            one.put("complete", member.complete());
+            member.problem().ifPresent(kind -> one.put("problem", kind.toString()));
+        });
     }
 
     private void lost(ArrayNode node) {

@@ -19,19 +19,16 @@ record ReportText(LoadReport report) {
     String text() {
         StringBuilder text = new StringBuilder();
         text.append(verdict()).append('\n');
-        text.append(
-                new TextColumns()
-                        .row(
-                                "run",
-                                formatDuration(report.lasted())
-                                        + " from "
-                                        + report.began().truncatedTo(ChronoUnit.MILLIS)
-                                        + " (times are UTC)")
-                        .row(
-                                "keys",
-                                report.prefix() + "…  " + (report.keysKept() ? "kept" : "removed"))
-                        .row("leader", leaders())
-                        .text());
+        text.append(new TextColumns()
+                .row(
+                        "run",
+                        formatDuration(report.lasted())
+                                + " from "
+                                + report.began().truncatedTo(ChronoUnit.MILLIS)
+                                + " (times are UTC)")
+                .row("keys", report.prefix() + "…  " + (report.keysKept() ? "kept" : "removed"))
+                .row("leader", leaders())
+                .text());
         text.append(members());
         text.append('\n').append(figures());
         text.append(errors()).append(lost()).append(wrongReads());
@@ -42,29 +39,28 @@ record ReportText(LoadReport report) {
         long keys = report.verification().keys();
         return switch (report.verdict()) {
             case KEPT ->
-                    String.format(
-                            Locale.ROOT,
-                            "nothing lost: all %d acknowledged writes accounted for, %d keys read"
-                                    + " back in %s",
-                            report.writes().ok(),
-                            keys,
-                            formatDuration(report.verification().took()));
+                String.format(
+                        Locale.ROOT,
+                        "nothing lost: all %d acknowledged writes accounted for, %d keys read" + " back in %s",
+                        report.writes().ok(),
+                        keys,
+                        formatDuration(report.verification().took()));
             case LOST ->
-                    String.format(
-                            Locale.ROOT,
-                            "LOST: %d of %d keys do not have their acknowledged value; %d reads during the run missed a write",
-                            report.lost().size(),
-                            keys,
-                            report.wrongReadCount());
+                String.format(
+                        Locale.ROOT,
+                        "LOST: %d of %d keys do not have their acknowledged value; %d reads during the run missed a"
+                                + " write",
+                        report.lost().size(),
+                        keys,
+                        report.wrongReadCount());
             case UNPROVEN ->
-                    report.writes().ok() == 0
-                            ? "UNPROVEN: no write was acknowledged"
-                            : String.format(
-                                    Locale.ROOT,
-                                    "UNPROVEN: %d keys with acknowledged writes could not all be"
-                                            + " read back within %s",
-                                    keys,
-                                    formatDuration(report.verification().took()));
+                report.writes().ok() == 0
+                        ? "UNPROVEN: no write was acknowledged"
+                        : String.format(
+                                Locale.ROOT,
+                                "UNPROVEN: %d keys with acknowledged writes could not all be" + " read back within %s",
+                                keys,
+                                formatDuration(report.verification().took()));
         };
     }
 
@@ -100,9 +96,7 @@ record ReportText(LoadReport report) {
     }
 
     private String figures() {
-        TextColumns columns =
-                new TextColumns()
-                        .row("", "", "ok", "failed", "per s", "p50", "p99", "longest", "gap");
+        TextColumns columns = new TextColumns().row("", "", "ok", "failed", "per s", "p50", "p99", "longest", "gap");
         figures(columns, "all", report.writes(), report.reads());
         if (report.phases().size() > 1) {
             for (LoadReport.Phase phase : report.phases()) {
@@ -112,14 +106,12 @@ record ReportText(LoadReport report) {
         return columns.text();
     }
 
-    private static void figures(
-            TextColumns columns, String name, CallFigures writes, CallFigures reads) {
+    private static void figures(TextColumns columns, String name, CallFigures writes, CallFigures reads) {
         figures(columns, name, "writes", writes);
         figures(columns, "", "reads", reads);
     }
 
-    private static void figures(
-            TextColumns columns, String name, String side, CallFigures figures) {
+    private static void figures(TextColumns columns, String name, String side, CallFigures figures) {
         columns.row(
                 name,
                 side,
@@ -162,14 +154,9 @@ record ReportText(LoadReport report) {
         for (LostWrite lost : report.lost().stream().limit(MAX_ROWS).toList()) {
             columns.row(lost.key(), "expected", lost.expected());
             columns.row("", "found", lost.found().orElse("nothing"));
+            columns.row("", "written", TIME.format(lost.acknowledged()) + " at revision " + lost.revision());
             columns.row(
-                    "",
-                    "written",
-                    TIME.format(lost.acknowledged()) + " at revision " + lost.revision());
-            columns.row(
-                    "",
-                    "through",
-                    lost.members().stream().map(Object::toString).collect(Collectors.joining(" ")));
+                    "", "through", lost.members().stream().map(Object::toString).collect(Collectors.joining(" ")));
         }
         return "\nlost\n" + columns.text() + more(report.lost().size());
     }
@@ -195,9 +182,7 @@ record ReportText(LoadReport report) {
     }
 
     private static String between(Instant first, Instant last) {
-        return first.equals(last)
-                ? TIME.format(first)
-                : TIME.format(first) + " to " + TIME.format(last);
+        return first.equals(last) ? TIME.format(first) : TIME.format(first) + " to " + TIME.format(last);
     }
 
     /**

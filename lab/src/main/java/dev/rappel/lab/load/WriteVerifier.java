@@ -80,9 +80,7 @@ final class WriteVerifier {
             }
         }
         Duration took = Duration.ofNanos(clock.now() - began);
-        return new Outcome(
-                new VerificationCoverage(promises.size(), members, took),
-                List.copyOf(lost.values()));
+        return new Outcome(new VerificationCoverage(promises.size(), members, took), List.copyOf(lost.values()));
     }
 
     private Seen readBack(EndpointChannel channel, List<AcknowledgedWrites.Promise> promises)
@@ -119,13 +117,13 @@ final class WriteVerifier {
     private List<KeyValue> read(EndpointChannel channel, List<AcknowledgedWrites.Promise> wanted) {
         return channel.range(
                         ByteString.copyFromUtf8(wanted.getFirst().key()),
-                        KeyRangeEnd.after(ByteString.copyFromUtf8(wanted.getLast().key())),
+                        KeyRangeEnd.after(
+                                ByteString.copyFromUtf8(wanted.getLast().key())),
                         callTimeout())
                 .getKvsList();
     }
 
-    private void compare(
-            List<AcknowledgedWrites.Promise> wanted, List<KeyValue> found, List<Missing> missing) {
+    private void compare(List<AcknowledgedWrites.Promise> wanted, List<KeyValue> found, List<Missing> missing) {
         Map<String, byte[]> values = HashMap.newHashMap(found.size());
         for (KeyValue pair : found) {
             values.put(pair.getKey().toStringUtf8(), pair.getValue().toByteArray());
@@ -133,8 +131,7 @@ final class WriteVerifier {
         for (AcknowledgedWrites.Promise promise : wanted) {
             Optional<byte[]> value = Optional.ofNullable(values.get(promise.key()));
             OptionalLong sequence =
-                    value.map(bytes -> payload.sequence(promise.key(), bytes))
-                            .orElse(OptionalLong.empty());
+                    value.map(bytes -> payload.sequence(promise.key(), bytes)).orElse(OptionalLong.empty());
             if (sequence.isEmpty() || !promise.keptBy(sequence.getAsLong())) {
                 missing.add(new Missing(promise, value));
             }
@@ -149,21 +146,18 @@ final class WriteVerifier {
 
     private long limitNanos() {
         long done = firstDoneNanos.get();
-        return done == Long.MAX_VALUE
-                ? deadlineNanos
-                : Math.min(deadlineNanos, done + STRAGGLER_TIMEOUT.toNanos());
+        return done == Long.MAX_VALUE ? deadlineNanos : Math.min(deadlineNanos, done + STRAGGLER_TIMEOUT.toNanos());
     }
 
     private void add(Map<String, LostWrite> lost, Missing missing, URI endpoint) {
         AcknowledgedWrites.Promise promise = missing.promise();
-        LostWrite one =
-                new LostWrite(
-                        promise.key(),
-                        WrittenValueFormat.shown(payload.of(promise.key(), promise.sequence())),
-                        missing.found().map(WrittenValueFormat::shown),
-                        List.of(endpoint),
-                        clock.at(promise.atNanos()),
-                        promise.revision());
+        LostWrite one = new LostWrite(
+                promise.key(),
+                WrittenValueFormat.shown(payload.of(promise.key(), promise.sequence())),
+                missing.found().map(WrittenValueFormat::shown),
+                List.of(endpoint),
+                clock.at(promise.atNanos()),
+                promise.revision());
         lost.merge(promise.key(), one, (before, _) -> before.alsoThrough(endpoint));
     }
 }

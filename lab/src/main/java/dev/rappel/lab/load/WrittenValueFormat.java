@@ -28,18 +28,15 @@ record WrittenValueFormat(int size) {
             sequence = sequence * 10 + (value[at] - '0');
             at++;
         }
-        return at > 0 && Arrays.equals(value, of(key, sequence))
-                ? OptionalLong.of(sequence)
-                : OptionalLong.empty();
+        return at > 0 && Arrays.equals(value, of(key, sequence)) ? OptionalLong.of(sequence) : OptionalLong.empty();
     }
 
     /** Abbreviates a value to one short line for reports. */
     static String shown(byte[] value) {
         int kept = Math.min(value.length, 80);
-        String text =
-                new String(value, 0, kept, StandardCharsets.UTF_8)
-                        .replaceAll("[\\p{Cntrl}\uFFFD]", "?")
-                        .replaceAll("\\.{4,}$", "…");
+        String text = new String(value, 0, kept, StandardCharsets.UTF_8)
+                .replaceAll("[\\p{Cntrl}\uFFFD]", "?")
+                .replaceAll("\\.{4,}$", "…");
         return text.length() == value.length || text.endsWith("…") ? text : text + "…";
     }
 }

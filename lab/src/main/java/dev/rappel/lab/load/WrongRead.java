@@ -12,5 +12,4 @@ import java.util.Optional;
  * @param member the ID of the responding member, in hexadecimal
  * @param at the time of the response
  */
-public record WrongRead(
-        String key, long atLeast, Optional<String> found, String member, Instant at) {}
+public record WrongRead(String key, long atLeast, Optional<String> found, String member, Instant at) {}

@@ -90,12 +90,7 @@ public final class LocalCommand {
 
     public static LocalCommand of(List<String> words) {
         return new LocalCommand(
-                words,
-                Map.of(),
-                Optional.empty(),
-                Duration.ofMinutes(1),
-                new Input.Bytes(new byte[0]),
-                line -> {});
+                words, Map.of(), Optional.empty(), Duration.ofMinutes(1), new Input.Bytes(new byte[0]), line -> {});
     }
 
     public LocalCommand within(Duration limit) {
@@ -110,19 +105,16 @@ public final class LocalCommand {
     }
 
     public LocalCommand in(Path workingDirectory) {
-        return new LocalCommand(
-                words, environment, Optional.of(workingDirectory), deadline, input, onLine);
+        return new LocalCommand(words, environment, Optional.of(workingDirectory), deadline, input, onLine);
     }
 
     public LocalCommand input(byte[] bytes) {
-        return new LocalCommand(
-                words, environment, directory, deadline, new Input.Bytes(bytes), onLine);
+        return new LocalCommand(words, environment, directory, deadline, new Input.Bytes(bytes), onLine);
     }
 
     /** Redirects standard input from a file of any size. */
     public LocalCommand input(Path file) {
-        return new LocalCommand(
-                words, environment, directory, deadline, new Input.File(file), onLine);
+        return new LocalCommand(words, environment, directory, deadline, new Input.File(file), onLine);
     }
 
     public LocalCommand input(String text) {
@@ -163,8 +155,7 @@ public final class LocalCommand {
                     CompletableFuture.supplyAsync(() -> read(process.getInputStream()), readers);
             CompletableFuture<String> err =
                     CompletableFuture.supplyAsync(() -> read(process.getErrorStream()), readers);
-            CompletableFuture<Void> in =
-                    CompletableFuture.runAsync(() -> write(process.getOutputStream()), readers);
+            CompletableFuture<Void> in = CompletableFuture.runAsync(() -> write(process.getOutputStream()), readers);
             boolean exited = false;
             try {
                 exited = process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS);
@@ -177,12 +168,7 @@ public final class LocalCommand {
             Result result = new Result(words, process.waitFor(), out.join(), err.join());
             if (!exited) {
                 throw Failure.of(Failure.Kind.FAILED, "timed out waiting for " + words.getFirst())
-                        .why(
-                                "`"
-                                        + commandLine()
-                                        + "` did not finish within "
-                                        + deadline.toSeconds()
-                                        + " s")
+                        .why("`" + commandLine() + "` did not finish within " + deadline.toSeconds() + " s")
                         .evidence(result.lastLines(10));
             }
             return result;
@@ -206,8 +192,7 @@ public final class LocalCommand {
 
     private String read(InputStream stream) {
         StringBuilder text = new StringBuilder();
-        try (var lines =
-                new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+        try (var lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             String line;
             while ((line = lines.readLine()) != null) {
                 text.append(line).append('\n');

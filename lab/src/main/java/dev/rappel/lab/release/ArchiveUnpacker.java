@@ -46,9 +46,7 @@ record ArchiveUnpacker(Limits limits) {
                 TarArchiveInputStream tar = new TarArchiveInputStream(unzipped)) {
             long totalBytes = 0;
             int count = 0;
-            for (TarArchiveEntry entry = tar.getNextEntry();
-                    entry != null;
-                    entry = tar.getNextEntry()) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 check(archive, id, entry);
                 count++;
                 totalBytes += entry.getSize();
@@ -62,7 +60,8 @@ record ArchiveUnpacker(Limits limits) {
         } catch (EOFException e) {
             throw refused(archive, "it is truncated").cause(e);
         } catch (ZipException e) {
-            throw refused(archive, "it is not a valid .tar.gz: " + e.getMessage()).cause(e);
+            throw refused(archive, "it is not a valid .tar.gz: " + e.getMessage())
+                    .cause(e);
         } catch (ClosedByInterruptException e) {
             throw DiskErrorExplainer.of("unpacking", archive, e);
         } catch (IOException | IllegalArgumentException e) {
@@ -72,8 +71,7 @@ record ArchiveUnpacker(Limits limits) {
             Path path = into.resolve(id.topDirectory()).resolve(program);
             boolean needed = !program.equals("etcdutl") || id.version().hasEtcdutl();
             if (needed && !Files.isExecutable(path)) {
-                throw refused(
-                        archive, "it is missing the executable " + id.topDirectory() + "/" + program);
+                throw refused(archive, "it is missing the executable " + id.topDirectory() + "/" + program);
             }
         }
     }
@@ -88,9 +86,7 @@ record ArchiveUnpacker(Limits limits) {
             throw refused(archive, "it contains a path that escapes the archive, " + quoted(name));
         }
         if (!segments[0].equals(id.topDirectory())) {
-            throw refused(
-                    archive,
-                    "it contains %s, which is outside %s/".formatted(quoted(name), id.topDirectory()));
+            throw refused(archive, "it contains %s, which is outside %s/".formatted(quoted(name), id.topDirectory()));
         }
         if (entry.isSymbolicLink() || entry.isLink()) {
             throw refused(archive, "it contains a link, " + quoted(name));
@@ -106,13 +102,10 @@ record ArchiveUnpacker(Limits limits) {
     /** Checks the header flag, because {@code isFile} is also true for devices. */
     private static boolean isPlain(TarArchiveEntry entry) {
         byte flag = entry.getLinkFlag();
-        return flag == TarConstants.LF_NORMAL
-                || flag == TarConstants.LF_OLDNORM
-                || flag == TarConstants.LF_DIR;
+        return flag == TarConstants.LF_NORMAL || flag == TarConstants.LF_OLDNORM || flag == TarConstants.LF_DIR;
     }
 
-    private static void extract(
-            Path archive, InputStream content, TarArchiveEntry entry, Path target)
+    private static void extract(Path archive, InputStream content, TarArchiveEntry entry, Path target)
             throws Failure, IOException, InterruptedException {
         if (entry.isDirectory()) {
             writing(target, () -> Files.createDirectories(target));
@@ -136,11 +129,8 @@ record ArchiveUnpacker(Limits limits) {
         }
         writing(
                 target,
-                () ->
-                        Files.setPosixFilePermissions(
-                                target,
-                                PosixFilePermissions.fromString(
-                                        program ? "rwxr-xr-x" : "rw-r--r--")));
+                () -> Files.setPosixFilePermissions(
+                        target, PosixFilePermissions.fromString(program ? "rwxr-xr-x" : "rw-r--r--")));
     }
 
     private static OutputStream opened(Path target) throws Failure, InterruptedException {

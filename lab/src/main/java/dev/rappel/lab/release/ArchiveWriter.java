@@ -30,8 +30,7 @@ final class ArchiveWriter {
      * @param readme the archive's {@code README.md}, which states that this is not an official
      *     release
      */
-    static void write(ReleaseId id, Map<String, Path> binaries, String readme, Path archive)
-            throws IOException {
+    static void write(ReleaseId id, Map<String, Path> binaries, String readme, Path archive) throws IOException {
         GzipParameters gzip = new GzipParameters();
         // The archive stays local, so favour speed over size.
         gzip.setCompressionLevel(Deflater.BEST_SPEED);
@@ -64,8 +63,7 @@ final class ArchiveWriter {
         return entry;
     }
 
-    private static void put(TarArchiveOutputStream tar, TarArchiveEntry directory)
-            throws IOException {
+    private static void put(TarArchiveOutputStream tar, TarArchiveEntry directory) throws IOException {
         tar.putArchiveEntry(directory);
         tar.closeArchiveEntry();
     }

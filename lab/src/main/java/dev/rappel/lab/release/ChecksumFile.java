@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 
 /** A {@code SHA256SUMS} file in {@code sha256sum} format: hex digests by file name. */
 record ChecksumFile(Map<String, String> byName) {
-    private static final Pattern LINE =
-            Pattern.compile("\\s*([0-9a-fA-F]{64})[ \\t]+\\*?(\\S+)\\s*");
+    private static final Pattern LINE = Pattern.compile("\\s*([0-9a-fA-F]{64})[ \\t]+\\*?(\\S+)\\s*");
 
     ChecksumFile {
         byName = Map.copyOf(byName);
@@ -51,7 +50,8 @@ record ChecksumFile(Map<String, String> byName) {
     void write(Path file) throws IOException {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(byName)
-                .forEach((name, sum) -> text.append(sum).append("  ").append(name).append('\n'));
+                .forEach((name, sum) ->
+                        text.append(sum).append("  ").append(name).append('\n'));
         Path part = file.resolveSibling("." + file.getFileName() + ".part");
         try {
             Files.writeString(part, text);

@@ -29,8 +29,7 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     @Override
-    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
-            throws Failure, InterruptedException {
+    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
         if (!id.version().equals(VERSION)) {
             return new Outcome.Absent("only " + VERSION + " is available");
         }
@@ -51,9 +50,7 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
                 step.now("apt-get download etcd-server etcd-client");
                 result = apt(packages, listOptions, download(id)).run();
             }
-            return result.ok()
-                    ? repack(id, packages, work, step)
-                    : failed(result.lastLines(6), work);
+            return result.ok() ? repack(id, packages, work, step) : failed(result.lastLines(6), work);
         } catch (IOException e) {
             throw DiskErrorExplainer.of("repacking Debian's etcd", work, e);
         }
@@ -81,19 +78,17 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
         String version = "";
         for (Path file : files) {
             step.now("unpacking " + file.getFileName());
-            LocalCommand.Result result =
-                    LocalCommand.of("dpkg-deb", "-x", file.toString(), root.toString())
-                            .within(deadline)
-                            .run();
+            LocalCommand.Result result = LocalCommand.of("dpkg-deb", "-x", file.toString(), root.toString())
+                    .within(deadline)
+                    .run();
             if (!result.ok()) {
                 return failed(result.lastLines(6), work);
             }
-            version =
-                    LocalCommand.of("dpkg-deb", "-f", file.toString(), "Version")
-                            .within(deadline)
-                            .expect()
-                            .out()
-                            .strip();
+            version = LocalCommand.of("dpkg-deb", "-f", file.toString(), "Version")
+                    .within(deadline)
+                    .expect()
+                    .out()
+                    .strip();
         }
         Path archive = work.resolve(id.archiveName());
         step.now("packing");
@@ -104,15 +99,12 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
                 """
                 etcd %s for linux-%s: the programs of Debian's packages etcd-server and etcd-client %s.
                 Debian built and patched them; they are not etcd's own release.
-                """
-                        .formatted(id.version(), id.arch(), version),
+                """.formatted(id.version(), id.arch(), version),
                 archive);
         return new Outcome.Found(
                 archive,
                 Sha256.of(archive),
-                new ArchiveOrigin(
-                        ArchiveOrigin.Kind.DEBIAN,
-                        "Debian's etcd-server and etcd-client " + version));
+                new ArchiveOrigin(ArchiveOrigin.Kind.DEBIAN, "Debian's etcd-server and etcd-client " + version));
     }
 
     private static List<String> download(ReleaseId id) {
@@ -121,21 +113,19 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     private LocalCommand apt(Path directory, List<String> options, List<String> args) {
-        List<String> all =
-                new ArrayList<>(
-                        List.of(
-                                "apt-get",
-                                "-q",
-                                // As root, apt would drop privileges to a user that cannot write
-                                // here.
-                                "-o",
-                                "APT::Sandbox::User=root",
-                                "-o",
-                                "APT::Get::AllowUnauthenticated=false",
-                                "-o",
-                                "Acquire::Retries=1",
-                                "-o",
-                                "Acquire::http::Timeout=15"));
+        List<String> all = new ArrayList<>(List.of(
+                "apt-get",
+                "-q",
+                // As root, apt would drop privileges to a user that cannot write
+                // here.
+                "-o",
+                "APT::Sandbox::User=root",
+                "-o",
+                "APT::Get::AllowUnauthenticated=false",
+                "-o",
+                "Acquire::Retries=1",
+                "-o",
+                "Acquire::http::Timeout=15"));
         all.addAll(options);
         all.addAll(args);
         return LocalCommand.of(all).in(directory).within(deadline).with("LC_ALL", "C");
@@ -147,7 +137,6 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
             throw full.get();
         }
         return new Outcome.Absent(
-                lines.isEmpty() ? "apt-get failed" : lines.getLast().replaceFirst("^E: ", ""),
-                lines);
+                lines.isEmpty() ? "apt-get failed" : lines.getLast().replaceFirst("^E: ", ""), lines);
     }
 }

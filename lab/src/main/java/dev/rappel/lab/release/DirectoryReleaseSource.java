@@ -19,8 +19,7 @@ record DirectoryReleaseSource(Path folder) implements ReleaseSource {
     }
 
     @Override
-    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
-            throws Failure, InterruptedException {
+    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
         if (!Files.isDirectory(folder)) {
             throw Failure.of(Failure.Kind.USAGE, "RAPPEL_RELEASES is not a directory")
                     .why(folder + (Files.exists(folder) ? " is a file" : " does not exist"))
@@ -29,8 +28,7 @@ record DirectoryReleaseSource(Path folder) implements ReleaseSource {
         Optional<Path> archive = archive(folder, id);
         if (archive.isEmpty()) {
             return new Outcome.Absent(
-                    "found neither %s nor %s/%s"
-                            .formatted(id.archiveName(), id.versionDirectory(), id.archiveName()));
+                    "found neither %s nor %s/%s".formatted(id.archiveName(), id.versionDirectory(), id.archiveName()));
         }
         step.now("copying " + archive.get());
         String expectedSha256 = expectedChecksum(archive.get());
@@ -44,7 +42,8 @@ record DirectoryReleaseSource(Path folder) implements ReleaseSource {
                 copy,
                 expectedSha256,
                 new ArchiveOrigin(
-                        ArchiveOrigin.Kind.FOLDER, archive.get().resolveSibling("").toString()));
+                        ArchiveOrigin.Kind.FOLDER,
+                        archive.get().resolveSibling("").toString()));
     }
 
     /** Finds the archive in either directory layout. */

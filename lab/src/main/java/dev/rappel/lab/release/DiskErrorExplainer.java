@@ -14,8 +14,7 @@ import java.util.Optional;
 
 /** Converts local file system errors to failures. */
 final class DiskErrorExplainer {
-    private static final String DISK_FULL_HELP =
-            "free up space, or use another disk with RAPPEL_CACHE=/some/directory";
+    private static final String DISK_FULL_HELP = "free up space, or use another disk with RAPPEL_CACHE=/some/directory";
 
     private DiskErrorExplainer() {}
 
@@ -41,10 +40,9 @@ final class DiskErrorExplainer {
         Failure failure = Failure.of(Failure.Kind.FAILED, operation + " failed").cause(e);
         return switch (e) {
             case AccessDeniedException denied ->
-                    failure.why("permission denied: " + denied.getFile())
-                            .help("check its owner and mode, or set RAPPEL_CACHE=/some/directory");
-            case NoSuchFileException missing ->
-                    failure.why(missing.getFile() + " no longer exists");
+                failure.why("permission denied: " + denied.getFile())
+                        .help("check its owner and mode, or set RAPPEL_CACHE=/some/directory");
+            case NoSuchFileException missing -> failure.why(missing.getFile() + " no longer exists");
             case FileSystemException known -> failure.why(String.valueOf(known.getMessage()));
             default -> failure.why(String.valueOf(e.getMessage()));
         };

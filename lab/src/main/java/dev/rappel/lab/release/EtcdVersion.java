@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
  * An etcd release version. The patch number is required, because each patch has its own archive.
  */
 public record EtcdVersion(int major, int minor, int patch) implements Comparable<EtcdVersion> {
-    private static final Pattern FORM =
-            Pattern.compile("v?(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})");
+    private static final Pattern FORM = Pattern.compile("v?(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})");
     private static final Pattern MINOR_ONLY = Pattern.compile("v?\\d{1,4}\\.\\d{1,4}");
 
     /**
@@ -26,9 +25,8 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
                     Integer.parseInt(numbers.group(2)),
                     Integer.parseInt(numbers.group(3)));
         }
-        Failure invalid =
-                Failure.of(Failure.Kind.USAGE, "`" + text + "` is not a valid etcd version")
-                        .help("use major.minor.patch, such as 3.7.1");
+        Failure invalid = Failure.of(Failure.Kind.USAGE, "`" + text + "` is not a valid etcd version")
+                .help("use major.minor.patch, such as 3.7.1");
         if (MINOR_ONLY.matcher(text).matches()) {
             throw invalid.why("the patch number is missing");
         }

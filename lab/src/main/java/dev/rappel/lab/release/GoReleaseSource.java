@@ -24,16 +24,15 @@ import java.util.Map;
  */
 record GoReleaseSource(Duration deadline) implements ReleaseSource {
     /** The versions that have a {@code go.mod} here, oldest first. */
-    static final List<EtcdVersion> PINNED =
-            List.of(
-                    new EtcdVersion(3, 5, 33),
-                    new EtcdVersion(3, 5, 36),
-                    new EtcdVersion(3, 6, 14),
-                    new EtcdVersion(3, 6, 17),
-                    new EtcdVersion(3, 6, 18),
-                    new EtcdVersion(3, 7, 1),
-                    new EtcdVersion(3, 7, 4),
-                    new EtcdVersion(3, 7, 5));
+    static final List<EtcdVersion> PINNED = List.of(
+            new EtcdVersion(3, 5, 33),
+            new EtcdVersion(3, 5, 36),
+            new EtcdVersion(3, 6, 14),
+            new EtcdVersion(3, 6, 17),
+            new EtcdVersion(3, 6, 18),
+            new EtcdVersion(3, 7, 1),
+            new EtcdVersion(3, 7, 4),
+            new EtcdVersion(3, 7, 5));
 
     /** Maps each binary to the etcd source directory that it is built from. */
     private static final Map<String, String> BINARIES =
@@ -45,8 +44,7 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     @Override
-    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
-            throws Failure, InterruptedException {
+    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
         if (!PINNED.contains(id.version())) {
             return new Outcome.Absent("only %s are pinned".formatted(pinned()));
         }
@@ -60,18 +58,17 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
             copyResource(id, "go.mod", project);
             copyResource(id, "go.sum", project);
             Toolchain toolchain = toolchain(work);
-            LocalCommand build =
-                    go(caches, build(out))
-                            .in(project)
-                            .within(deadline)
-                            .with("GOPROXY", toolchain.proxyWithCache())
-                            .with("GOFLAGS", "-mod=readonly -modcacherw -buildvcs=false")
-                            .with("GOWORK", "off")
-                            .with("GO111MODULE", "on")
-                            .with("CGO_ENABLED", "0")
-                            .with("GOOS", "linux")
-                            .with("GOARCH", id.arch().word())
-                            .onLine(line -> step.now(shown(line)));
+            LocalCommand build = go(caches, build(out))
+                    .in(project)
+                    .within(deadline)
+                    .with("GOPROXY", toolchain.proxyWithCache())
+                    .with("GOFLAGS", "-mod=readonly -modcacherw -buildvcs=false")
+                    .with("GOWORK", "off")
+                    .with("GO111MODULE", "on")
+                    .with("CGO_ENABLED", "0")
+                    .with("GOOS", "linux")
+                    .with("GOARCH", id.arch().word())
+                    .onLine(line -> step.now(shown(line)));
             LocalCommand.Result result = build.run();
             if (!result.ok()) {
                 return failed(result.lastLines(12), work);
@@ -80,9 +77,7 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
             Path archive = work.resolve(id.archiveName());
             ArchiveWriter.write(id, programs(out), readme(id, toolchain), archive);
             return new Outcome.Found(
-                    archive,
-                    Sha256.of(archive),
-                    new ArchiveOrigin(ArchiveOrigin.Kind.BUILT, toolchain.version()));
+                    archive, Sha256.of(archive), new ArchiveOrigin(ArchiveOrigin.Kind.BUILT, toolchain.version()));
         } catch (NoGo e) {
             return new Outcome.Absent(e.reason);
         } catch (IOException e) {
@@ -103,9 +98,7 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     private static List<String> build(Path out) {
-        List<String> args =
-                new ArrayList<>(
-                        List.of("build", "-v", "-trimpath", "-ldflags=-s -w", "-o", out + "/"));
+        List<String> args = new ArrayList<>(List.of("build", "-v", "-trimpath", "-ldflags=-s -w", "-o", out + "/"));
         BINARIES.values().stream()
                 .sorted()
                 .map(directory -> "go.etcd.io/etcd/" + directory + "/v3")
@@ -161,11 +154,10 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
     private static Toolchain toolchain(Path work) throws NoGo, InterruptedException {
         LocalCommand.Result result;
         try {
-            result =
-                    LocalCommand.of("go", "env", "GOVERSION", "GOPROXY", "GOMODCACHE")
-                            .in(work)
-                            .within(Duration.ofMinutes(1))
-                            .run();
+            result = LocalCommand.of("go", "env", "GOVERSION", "GOPROXY", "GOMODCACHE")
+                    .in(work)
+                    .within(Duration.ofMinutes(1))
+                    .run();
         } catch (Failure notInstalled) {
             throw new NoGo("`go` was not found on the PATH");
         }
@@ -188,10 +180,9 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
 
     private static String readme(ReleaseId id, Toolchain toolchain) {
         return """
-        etcd %s for linux-%s, built from etcd's published Go modules with %s.
-        It has the sources of etcd's own release, and not its bytes.
-        """
-                .formatted(id.version(), id.arch(), toolchain.version());
+            etcd %s for linux-%s, built from etcd's published Go modules with %s.
+            It has the sources of etcd's own release, and not its bytes.
+            """.formatted(id.version(), id.arch(), toolchain.version());
     }
 
     private static String shown(String line) {

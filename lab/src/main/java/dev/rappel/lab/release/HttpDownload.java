@@ -33,11 +33,10 @@ final class HttpDownload implements AutoCloseable {
 
     HttpDownload(ReleaseTimeouts timeouts) {
         this.timeouts = timeouts;
-        this.client =
-                HttpClient.newBuilder()
-                        .connectTimeout(timeouts.connect())
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .build();
+        this.client = HttpClient.newBuilder()
+                .connectTimeout(timeouts.connect())
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .build();
     }
 
     /** The result of the download. */
@@ -58,12 +57,7 @@ final class HttpDownload implements AutoCloseable {
      * @param authorization the Authorization header, sent only to the original server
      * @param maxBytes the size limit in bytes
      */
-    Result get(
-            URI from,
-            Optional<String> authorization,
-            Path to,
-            long maxBytes,
-            ProgressListener.Step step)
+    Result get(URI from, Optional<String> authorization, Path to, long maxBytes, ProgressListener.Step step)
             throws Failure, InterruptedException {
         URI uri = from;
         for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
@@ -82,9 +76,8 @@ final class HttpDownload implements AutoCloseable {
                         return new Result.Trouble(shown(uri) + " redirects to an invalid URL");
                     }
                     if (!mayFollow(uri, next.get())) {
-                        return new Result.Trouble(
-                                "%s redirects from https to plain http (%s); not followed"
-                                        .formatted(shown(uri), shown(next.get())));
+                        return new Result.Trouble("%s redirects from https to plain http (%s); not followed"
+                                .formatted(shown(uri), shown(next.get())));
                     }
                     uri = next.get();
                 }
@@ -122,7 +115,7 @@ final class HttpDownload implements AutoCloseable {
         return switch (status) {
             case 200 -> new Answer.Ended(new Result.Done());
             case 301, 302, 303, 307, 308 ->
-                    new Answer.Elsewhere(response.headers().firstValue("Location").orElse(""));
+                new Answer.Elsewhere(response.headers().firstValue("Location").orElse(""));
             case 404, 410 -> new Answer.Ended(new Result.NotThere());
             case 401, 403 -> trouble(host + " denied access (HTTP " + status + ")");
             default -> trouble(host + " returned HTTP " + status);
@@ -145,10 +138,7 @@ final class HttpDownload implements AutoCloseable {
     }
 
     private HttpResponse<Void> awaitResponse(
-            CompletableFuture<HttpResponse<Void>> answer,
-            OngoingDownload file,
-            String host,
-            ProgressListener.Step step)
+            CompletableFuture<HttpResponse<Void>> answer, OngoingDownload file, String host, ProgressListener.Step step)
             throws TransferException, Failure, InterruptedException {
         while (true) {
             try {
@@ -159,9 +149,8 @@ final class HttpDownload implements AutoCloseable {
                     throw new TransferException(host + " did not respond within " + seconds(timeouts.answer()));
                 }
                 if (file.hasBegun() && silent.compareTo(timeouts.stall()) > 0) {
-                    throw new TransferException(
-                            "%s sent nothing for %s after %s"
-                                    .formatted(host, seconds(timeouts.stall()), file.progress()));
+                    throw new TransferException("%s sent nothing for %s after %s"
+                            .formatted(host, seconds(timeouts.stall()), file.progress()));
                 }
                 if (file.hasBegun()) {
                     step.now(file.progress() + " from " + host);
@@ -181,13 +170,10 @@ final class HttpDownload implements AutoCloseable {
                     return new TransferException(host + " sent more data than the size limit allows");
                 }
                 case OngoingDownload.NotWritten disk ->
-                        throw DiskErrorExplainer.uninterrupted(
-                                "downloading", file.path(), disk.error);
+                    throw DiskErrorExplainer.uninterrupted("downloading", file.path(), disk.error);
                 case HttpConnectTimeoutException late -> {
                     return new TransferException(
-                            host
-                                    + " did not accept a connection within "
-                                    + seconds(timeouts.connect()));
+                            host + " did not accept a connection within " + seconds(timeouts.connect()));
                 }
                 case UnresolvedAddressException unknown -> {
                     return new TransferException("cannot resolve " + host);
@@ -246,9 +232,7 @@ final class HttpDownload implements AutoCloseable {
 
     private static boolean isLoopback(URI uri) {
         String host = uri.getHost();
-        return host.equals("localhost")
-                || host.matches("127(\\.\\d{1,3}){3}")
-                || host.equals("[::1]");
+        return host.equals("localhost") || host.matches("127(\\.\\d{1,3}){3}") || host.equals("[::1]");
     }
 
     /** Aborts any requests in flight. */

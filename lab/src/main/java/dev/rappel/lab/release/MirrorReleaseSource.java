@@ -18,8 +18,7 @@ import java.util.Optional;
  * @param base the base URL; credentials in it are sent as basic authentication and never displayed
  * @param kind the origin recorded for archives from this source
  */
-record MirrorReleaseSource(
-        String name, URI base, ArchiveOrigin.Kind kind, ReleaseTimeouts deadlines)
+record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, ReleaseTimeouts deadlines)
         implements ReleaseSource {
     /** The address at which etcd publishes its releases. */
     static final URI ETCD = URI.create("https://github.com/etcd-io/etcd/releases/download");
@@ -37,15 +36,11 @@ record MirrorReleaseSource(
 
     static MirrorReleaseSource ofUser(URI base, ReleaseTimeouts deadlines) {
         return new MirrorReleaseSource(
-                "RAPPEL_RELEASES (" + HttpDownload.shown(base) + ")",
-                base,
-                ArchiveOrigin.Kind.MIRROR,
-                deadlines);
+                "RAPPEL_RELEASES (" + HttpDownload.shown(base) + ")", base, ArchiveOrigin.Kind.MIRROR, deadlines);
     }
 
     @Override
-    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
-            throws Failure, InterruptedException {
+    public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
         try (HttpDownload download = new HttpDownload(deadlines)) {
             boolean perVersionOnly = kind == ArchiveOrigin.Kind.OFFICIAL;
             String reason = "it has no " + id.archiveName() + " (HTTP 404)";
@@ -55,8 +50,7 @@ record MirrorReleaseSource(
                 }
                 step.now(HttpDownload.shown(base));
                 Path digests = work.resolve(ReleaseId.SUMS);
-                HttpDownload.Result result =
-                        get(download, directory + ReleaseId.SUMS, digests, step);
+                HttpDownload.Result result = get(download, directory + ReleaseId.SUMS, digests, step);
                 if (result instanceof HttpDownload.Result.Trouble(String trouble)) {
                     return new Outcome.Absent(trouble);
                 }
@@ -65,9 +59,7 @@ record MirrorReleaseSource(
                 }
                 Optional<String> expectedSha256 = ChecksumFile.read(digests).of(id.archiveName());
                 if (expectedSha256.isEmpty()) {
-                    reason =
-                            "its %s has no entry for %s"
-                                    .formatted(ReleaseId.SUMS, id.archiveName());
+                    reason = "its %s has no entry for %s".formatted(ReleaseId.SUMS, id.archiveName());
                     continue;
                 }
                 return archive(download, id, directory, expectedSha256.get(), work, step);
@@ -89,24 +81,17 @@ record MirrorReleaseSource(
         Path archive = work.resolve(id.archiveName());
         return switch (get(download, directory + id.archiveName(), archive, step)) {
             case HttpDownload.Result.Done done ->
-                    new Outcome.Found(
-                            archive,
-                            expectedSha256,
-                            new ArchiveOrigin(kind, urlWithoutCredentials(directory)));
+                new Outcome.Found(archive, expectedSha256, new ArchiveOrigin(kind, urlWithoutCredentials(directory)));
             case HttpDownload.Result.NotThere notThere ->
-                    new Outcome.Absent(
-                            "it lists %s, but the file is missing (HTTP 404)"
-                                    .formatted(id.archiveName()));
+                new Outcome.Absent("it lists %s, but the file is missing (HTTP 404)".formatted(id.archiveName()));
             case HttpDownload.Result.Trouble trouble -> new Outcome.Absent(trouble.reason());
         };
     }
 
-    private HttpDownload.Result get(
-            HttpDownload download, String path, Path to, ProgressListener.Step step)
+    private HttpDownload.Result get(HttpDownload download, String path, Path to, ProgressListener.Step step)
             throws Failure, InterruptedException {
         long maxBytes = path.endsWith(ReleaseId.SUMS) ? MAX_SUMS_BYTES : MAX_ARCHIVE_BYTES;
-        return download.get(
-                URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step);
+        return download.get(URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step);
     }
 
     /** Returns the URL of a path on this mirror, without credentials. */
@@ -118,9 +103,6 @@ record MirrorReleaseSource(
 
     private Optional<String> authorization() {
         return Optional.ofNullable(base.getUserInfo())
-                .map(user ->
-                        "Basic "
-                                + Base64.getEncoder()
-                                        .encodeToString(user.getBytes(StandardCharsets.UTF_8)));
+                .map(user -> "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -26,12 +26,8 @@ final class OngoingDownload implements AutoCloseable {
     OngoingDownload(Path path, long maxBytes) throws IOException {
         this.path = path;
         this.maxBytes = maxBytes;
-        this.file =
-                FileChannel.open(
-                        path,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE);
+        this.file = FileChannel.open(
+                path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
     }
 
     /** Writing to disk failed. */
@@ -57,8 +53,7 @@ final class OngoingDownload implements AutoCloseable {
             return HttpResponse.BodySubscribers.discarding();
         }
         expected.set(info.headers().firstValueAsLong("Content-Length").orElse(-1));
-        return HttpResponse.BodySubscribers.ofByteArrayConsumer(
-                bytes -> bytes.ifPresent(this::add));
+        return HttpResponse.BodySubscribers.ofByteArrayConsumer(bytes -> bytes.ifPresent(this::add));
     }
 
     private void add(byte[] bytes) {
@@ -90,9 +85,7 @@ final class OngoingDownload implements AutoCloseable {
 
     String progress() {
         long all = expected.get();
-        return all < 0
-                ? megabytes(received.get())
-                : megabytes(received.get()) + " of " + megabytes(all);
+        return all < 0 ? megabytes(received.get()) : megabytes(received.get()) + " of " + megabytes(all);
     }
 
     private static String megabytes(long bytes) {

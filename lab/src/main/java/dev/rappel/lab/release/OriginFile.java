@@ -32,9 +32,7 @@ record OriginFile(ArchiveOrigin origin, String sha256) {
     /** Reads the recorded origin, provided that it was recorded for this checksum. */
     static ArchiveOrigin read(Path archive, String sha256) throws IOException {
         Path file = file(archive);
-        return Files.exists(file) && Files.readAllLines(file).contains(sha256)
-                ? read(archive)
-                : byHand(archive);
+        return Files.exists(file) && Files.readAllLines(file).contains(sha256) ? read(archive) : byHand(archive);
     }
 
     void write(Path archive) throws IOException {
@@ -49,7 +47,8 @@ record OriginFile(ArchiveOrigin origin, String sha256) {
     }
 
     private static ArchiveOrigin byHand(Path archive) {
-        return new ArchiveOrigin(ArchiveOrigin.Kind.BY_HAND, archive.resolveSibling("").toString());
+        return new ArchiveOrigin(
+                ArchiveOrigin.Kind.BY_HAND, archive.resolveSibling("").toString());
     }
 
     private static Path file(Path archive) {

@@ -12,12 +12,7 @@ import java.util.Optional;
  * @param folder the directory of extracted binaries; owned by the store and read-only for callers
  */
 public record Release(
-        EtcdVersion version,
-        ReleaseArch arch,
-        Path archive,
-        String sha256,
-        Path folder,
-        ArchiveOrigin origin) {
+        EtcdVersion version, ReleaseArch arch, Path archive, String sha256, Path folder, ArchiveOrigin origin) {
 
     public Path etcd() {
         return folder.resolve("etcd");

@@ -33,10 +33,8 @@ public enum ReleaseArch {
             case "ppc64le" -> PPC64LE;
             case "s390x" -> S390X;
             default ->
-                    throw Failure.of(
-                                    Failure.Kind.REFUSED,
-                                    "etcd has no releases for this machine's processor, " + name)
-                            .help("run the lab on amd64, arm64, ppc64le or s390x");
+                throw Failure.of(Failure.Kind.REFUSED, "etcd has no releases for this machine's processor, " + name)
+                        .help("run the lab on amd64, arm64, ppc64le or s390x");
         };
     }
 

@@ -20,13 +20,8 @@ record ReleaseId(EtcdVersion version, ReleaseArch arch) {
         }
         for (ReleaseArch arch : ReleaseArch.values()) {
             if (arch.word().equals(parts.group(4))) {
-                ReleaseId id =
-                        new ReleaseId(
-                                new EtcdVersion(
-                                        number(parts.group(1)),
-                                        number(parts.group(2)),
-                                        number(parts.group(3))),
-                                arch);
+                ReleaseId id = new ReleaseId(
+                        new EtcdVersion(number(parts.group(1)), number(parts.group(2)), number(parts.group(3))), arch);
                 // Reject non-canonical versions such as 3.07.1.
                 return Optional.of(id).filter(i -> i.archiveName().equals(fileName));
             }

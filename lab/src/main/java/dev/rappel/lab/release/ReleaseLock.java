@@ -34,12 +34,7 @@ final class ReleaseLock implements AutoCloseable {
         FileChannel file;
         try {
             Files.createDirectories(path.toAbsolutePath().getParent());
-            file =
-                    FileChannel.open(
-                            path,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.READ,
-                            StandardOpenOption.WRITE);
+            file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw DiskErrorExplainer.of("locking " + path, path, e);
         }
@@ -50,9 +45,8 @@ final class ReleaseLock implements AutoCloseable {
                 step.now("another rappel (process " + holder(file) + ") is fetching it; waiting");
                 if (System.nanoTime() > limit) {
                     throw Failure.of(Failure.Kind.REFUSED, "timed out waiting for " + id)
-                            .why(
-                                    "process %s has been fetching it for more than %d s"
-                                            .formatted(holder(file), timeout.toSeconds()))
+                            .why("process %s has been fetching it for more than %d s"
+                                    .formatted(holder(file), timeout.toSeconds()))
                             .help("check or stop that process, then try again");
                 }
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
@@ -60,9 +54,7 @@ final class ReleaseLock implements AutoCloseable {
             acquired = true;
             file.truncate(0);
             file.write(
-                    ByteBuffer.wrap(
-                            Long.toString(ProcessHandle.current().pid())
-                                    .getBytes(StandardCharsets.US_ASCII)),
+                    ByteBuffer.wrap(Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)),
                     0);
             return new ReleaseLock(file);
         } catch (IOException e) {

@@ -17,8 +17,7 @@ sealed interface ReleaseSource
      * @throws Failure if falling back to the next source would hide a problem: a checksum mismatch,
      *     a full disk or a misconfigured source
      */
-    Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
-            throws Failure, InterruptedException;
+    Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException;
 
     /** The result of a fetch. */
     sealed interface Outcome {

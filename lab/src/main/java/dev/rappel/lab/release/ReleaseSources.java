@@ -24,8 +24,7 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
      * @param etcd the base URL of the official downloads
      * @throws Failure USAGE if the user's source is neither a directory nor a mirror URL
      */
-    static ReleaseSources of(Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts)
-            throws Failure {
+    static ReleaseSources of(Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts) throws Failure {
         List<ReleaseSource> all = new ArrayList<>();
         String named = environment.getOrDefault(VARIABLE, "").strip();
         if (!named.isEmpty()) {
@@ -47,11 +46,10 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
             URI uri = new URI(text);
             boolean plain = uri.getRawQuery() == null && uri.getRawFragment() == null;
             if (scheme.equals("file") && plain) {
-                return new DirectoryReleaseSource(Path.of(uri.getPath()).toAbsolutePath().normalize());
+                return new DirectoryReleaseSource(
+                        Path.of(uri.getPath()).toAbsolutePath().normalize());
             }
-            if ((scheme.equals("http") || scheme.equals("https"))
-                    && plain
-                    && uri.getHost() != null) {
+            if ((scheme.equals("http") || scheme.equals("https")) && plain && uri.getHost() != null) {
                 return MirrorReleaseSource.ofUser(uri, timeouts);
             }
         } catch (URISyntaxException e) {
@@ -63,7 +61,6 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
 
     private static Failure unusable() {
         return Failure.of(Failure.Kind.USAGE, VARIABLE + " is neither a directory nor a mirror URL")
-                .help(
-                        "use a directory, or a URL without a query string, such as https://mirror.example/etcd");
+                .help("use a directory, or a URL without a query string, such as https://mirror.example/etcd");
     }
 }

@@ -55,8 +55,7 @@ public final class ReleaseStore {
 
     /** Returns the current user's store. */
     public static ReleaseStore ofThisUser() {
-        return new ReleaseStore(
-                CacheDirectory.ofThisUser().releases(), System.getenv(), ReleaseTimeouts.defaults());
+        return new ReleaseStore(CacheDirectory.ofThisUser().releases(), System.getenv(), ReleaseTimeouts.defaults());
     }
 
     public Path directory() {
@@ -85,8 +84,7 @@ public final class ReleaseStore {
      *
      * @throws Failure in the other cases listed for {@code get}
      */
-    public Optional<Release> obtain(
-            EtcdVersion version, ReleaseArch arch, ProgressListener progress)
+    public Optional<Release> obtain(EtcdVersion version, ReleaseArch arch, ProgressListener progress)
             throws Failure, InterruptedException {
         return obtain(new ReleaseId(version, arch), progress, new ArrayList<>());
     }
@@ -95,8 +93,7 @@ public final class ReleaseStore {
      * Returns the newest available 3.4: {@link #LAST_34}, or else Debian's 3.4.23, which is too old
      * as a downgrade target for 3.5.
      */
-    public Release newest34(ReleaseArch arch, ProgressListener progress)
-            throws Failure, InterruptedException {
+    public Release newest34(ReleaseArch arch, ProgressListener progress) throws Failure, InterruptedException {
         Optional<Release> last = obtain(LAST_34, arch, progress);
         return last.isPresent() ? last.get() : get(DebianReleaseSource.VERSION, arch, progress);
     }
@@ -106,13 +103,10 @@ public final class ReleaseStore {
      *
      * @throws Failure if the checksum does not match
      */
-    public Optional<Release> find(EtcdVersion version, ReleaseArch arch)
-            throws Failure, InterruptedException {
+    public Optional<Release> find(EtcdVersion version, ReleaseArch arch) throws Failure, InterruptedException {
         ReleaseId id = new ReleaseId(version, arch);
         Optional<Path> archive = DirectoryReleaseSource.archive(directory, id);
-        return archive.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ready(id, archive.get(), ProgressListener.SILENT));
+        return archive.isEmpty() ? Optional.empty() : Optional.of(ready(id, archive.get(), ProgressListener.SILENT));
     }
 
     /** Lists the stored archives by version, without verifying them. */
@@ -151,7 +145,8 @@ public final class ReleaseStore {
     private Optional<Outcome.Found> firstOf(
             ReleaseId id, WorkDirectory work, ProgressListener.Step step, List<String> reasons)
             throws Failure, InterruptedException {
-        for (ReleaseSource source : ReleaseSources.of(environment, etcd, timeouts).inOrder()) {
+        for (ReleaseSource source :
+                ReleaseSources.of(environment, etcd, timeouts).inOrder()) {
             step.now(source.name());
             switch (source.fetch(id, work.fresh(), step)) {
                 case Outcome.Found found -> {
@@ -168,11 +163,10 @@ public final class ReleaseStore {
     }
 
     /** Verifies a fetched archive and adds it to the store. An invalid archive is never stored. */
-    private void store(ReleaseId id, Outcome.Found found, WorkDirectory work)
-            throws Failure, InterruptedException {
+    private void store(ReleaseId id, Outcome.Found found, WorkDirectory work) throws Failure, InterruptedException {
         try {
-            String sha256 =
-                    verifyChecksum(found.archive(), found.sha256(), found.origin().toString());
+            String sha256 = verifyChecksum(
+                    found.archive(), found.sha256(), found.origin().toString());
             if (!unpacked.isIntact(sha256)) {
                 unpacked.unpack(found.archive(), sha256, id, work.fresh());
             }
@@ -188,11 +182,9 @@ public final class ReleaseStore {
         }
     }
 
-    private Release ready(ReleaseId id, Path archive, ProgressListener progress)
-            throws Failure, InterruptedException {
+    private Release ready(ReleaseId id, Path archive, ProgressListener progress) throws Failure, InterruptedException {
         try {
-            String sha256 =
-                    verifyChecksum(archive, DirectoryReleaseSource.expectedChecksum(archive), "in the store");
+            String sha256 = verifyChecksum(archive, DirectoryReleaseSource.expectedChecksum(archive), "in the store");
             if (!unpacked.isIntact(sha256)) {
                 try (ProgressListener.Step step = progress.start("unpacking " + id);
                         ReleaseLock _ = lock(id, step);
@@ -216,29 +208,22 @@ public final class ReleaseStore {
     }
 
     /** Verifies the archive against the expected checksum and returns that checksum. */
-    private String verifyChecksum(Path archive, String expectedSha256, String where)
-            throws IOException, Failure {
+    private String verifyChecksum(Path archive, String expectedSha256, String where) throws IOException, Failure {
         String sha256 = Sha256.of(archive);
         if (sha256.equals(expectedSha256)) {
             return sha256;
         }
         boolean stored = archive.startsWith(directory) && !archive.startsWith(workDirectories());
-        throw Failure.of(
-                        Failure.Kind.REFUSED,
-                        archive.getFileName() + ", " + where + ", has the wrong checksum")
-                .why(
-                        "its SHA-256 is %s, but %s lists %s"
-                                .formatted(sha256, ReleaseId.SUMS, expectedSha256))
+        throw Failure.of(Failure.Kind.REFUSED, archive.getFileName() + ", " + where + ", has the wrong checksum")
+                .why("its SHA-256 is %s, but %s lists %s".formatted(sha256, ReleaseId.SUMS, expectedSha256))
                 .help(
                         stored
                                 ? "remove it so that it is fetched again: rm " + archive
                                 : "the archive is corrupt or has been modified, and was discarded");
     }
 
-    private ReleaseLock lock(ReleaseId id, ProgressListener.Step step)
-            throws Failure, InterruptedException {
-        return ReleaseLock.take(
-                workDirectories().resolve(id.topDirectory() + ".lock"), id, timeouts.lock(), step);
+    private ReleaseLock lock(ReleaseId id, ProgressListener.Step step) throws Failure, InterruptedException {
+        return ReleaseLock.take(workDirectories().resolve(id.topDirectory() + ".lock"), id, timeouts.lock(), step);
     }
 
     private Path workDirectories() {
@@ -246,18 +231,16 @@ public final class ReleaseStore {
     }
 
     private Failure unavailable(ReleaseId id) {
-        String put =
-                "put %s and its %s into %s, or set %s to a directory or mirror that has both"
-                        .formatted(
-                                id.archiveName(),
-                                ReleaseId.SUMS,
-                                directory.resolve(id.versionDirectory()),
-                                ReleaseSources.VARIABLE);
-        String alternative =
-                GoReleaseSource.PINNED.contains(id.version())
-                        ? "; it can also be built locally with Go and access to a module proxy"
-                        : "; versions that need no archive: %s, %s"
-                                .formatted(DebianReleaseSource.VERSION, GoReleaseSource.pinned());
+        String put = "put %s and its %s into %s, or set %s to a directory or mirror that has both"
+                .formatted(
+                        id.archiveName(),
+                        ReleaseId.SUMS,
+                        directory.resolve(id.versionDirectory()),
+                        ReleaseSources.VARIABLE);
+        String alternative = GoReleaseSource.PINNED.contains(id.version())
+                ? "; it can also be built locally with Go and access to a module proxy"
+                : "; versions that need no archive: %s, %s"
+                        .formatted(DebianReleaseSource.VERSION, GoReleaseSource.pinned());
         return Failure.of(Failure.Kind.REFUSED, id + " is not available")
                 .why("no source has it")
                 .help(put + alternative);

@@ -22,13 +22,8 @@ record ReleaseStoreListing(Path folder) {
             Optional<ReleaseId> id = ReleaseId.ofArchive(file.getFileName().toString());
             if (id.isPresent()
                     && DirectoryReleaseSource.archive(folder, id.get()).equals(Optional.of(file))) {
-                found.add(
-                        new StoredArchive(
-                                id.get().version(),
-                                id.get().arch(),
-                                file,
-                                Files.size(file),
-                                OriginFile.read(file)));
+                found.add(new StoredArchive(
+                        id.get().version(), id.get().arch(), file, Files.size(file), OriginFile.read(file)));
             }
         }
         found.sort(Comparator.comparing(StoredArchive::version).thenComparing(StoredArchive::arch));

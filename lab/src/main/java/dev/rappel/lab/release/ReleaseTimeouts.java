@@ -11,8 +11,7 @@ import java.time.Duration;
  * @param build for the compiler or Debian's package tools
  * @param lock for another process that is fetching the same release
  */
-public record ReleaseTimeouts(
-        Duration connect, Duration answer, Duration stall, Duration build, Duration lock) {
+public record ReleaseTimeouts(Duration connect, Duration answer, Duration stall, Duration build, Duration lock) {
     /** Returns defaults that suit a slow network and a small machine. */
     public static ReleaseTimeouts defaults() {
         return new ReleaseTimeouts(

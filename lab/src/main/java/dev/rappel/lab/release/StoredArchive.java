@@ -7,5 +7,4 @@ import java.nio.file.Path;
  *
  * @param bytes the archive's size
  */
-public record StoredArchive(
-        EtcdVersion version, ReleaseArch arch, Path archive, long bytes, ArchiveOrigin origin) {}
+public record StoredArchive(EtcdVersion version, ReleaseArch arch, Path archive, long bytes, ArchiveOrigin origin) {}

@@ -31,8 +31,7 @@ record UnpackedReleases(Path folder) {
     }
 
     /** Extracts an archive whose SHA-256 has been verified. */
-    void unpack(Path archive, String sha256, ReleaseId id, Path work)
-            throws Failure, InterruptedException {
+    void unpack(Path archive, String sha256, ReleaseId id, Path work) throws Failure, InterruptedException {
         Path fresh = work.resolve("unpacked");
         try {
             Files.createDirectories(fresh);

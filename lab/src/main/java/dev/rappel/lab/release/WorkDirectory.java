@@ -25,7 +25,8 @@ final class WorkDirectory implements AutoCloseable {
             String prefix = id.topDirectory() + "-";
             List<Path> others;
             try (Stream<Path> all = Files.list(parent)) {
-                others = all.filter(p -> p.getFileName().toString().startsWith(prefix)).toList();
+                others = all.filter(p -> p.getFileName().toString().startsWith(prefix))
+                        .toList();
             }
             for (Path other : others) {
                 if (isLeftover(other.getFileName().toString().substring(prefix.length()))) {
@@ -42,7 +43,9 @@ final class WorkDirectory implements AutoCloseable {
     private static boolean isLeftover(String pidAndRandom) {
         String pid = pidAndRandom.replaceFirst("-.*", "");
         return pid.matches("\\d{1,18}")
-                && ProcessHandle.of(Long.parseLong(pid)).filter(ProcessHandle::isAlive).isEmpty();
+                && ProcessHandle.of(Long.parseLong(pid))
+                        .filter(ProcessHandle::isAlive)
+                        .isEmpty();
     }
 
     /** Creates an empty subdirectory. */

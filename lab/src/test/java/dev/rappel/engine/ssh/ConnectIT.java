@@ -59,22 +59,22 @@ final class ConnectIT {
     private static DockerCli docker;
     private static LabHosts hosts;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @BeforeAll
     static void up() throws Exception {
         docker = DockerCli.ready(CACHE, ProgressListener.SILENT);
         HostOptions plain = HostOptions.standard();
-        hosts =
-                LabHosts.up(
-                        docker,
-                        CACHE,
-                        LAB,
-                        List.of(
-                                new HostSpec("plain", plain),
-                                new HostSpec("port", plain.withSshPort(2222)),
-                                new HostSpec("inner", plain.withBehindJump())),
-                        ProgressListener.SILENT);
+        hosts = LabHosts.up(
+                docker,
+                CACHE,
+                LAB,
+                List.of(
+                        new HostSpec("plain", plain),
+                        new HostSpec("port", plain.withSshPort(2222)),
+                        new HostSpec("inner", plain.withBehindJump())),
+                ProgressListener.SILENT);
     }
 
     @AfterAll
@@ -138,28 +138,25 @@ final class ConnectIT {
                 .filter(known::contains)
                 .forEach(name -> wanted.add("-o KexAlgorithms=" + name));
         assertThat(wanted).anyMatch(words -> words.contains("sntrup761"));
-        Factory.Named.Util.getNames(offered.getCipherFactories())
-                .forEach(name -> wanted.add("-o Ciphers=" + name));
+        Factory.Named.Util.getNames(offered.getCipherFactories()).forEach(name -> wanted.add("-o Ciphers=" + name));
         Factory.Named.Util.getNames(offered.getMACFactories())
                 // The others are never used, but an sshd that has no more is reached all the same.
                 .forEach(name ->
-                        wanted.add(
-                                (name.startsWith("hmac-sha2") ? "-o Ciphers=aes128-ctr " : "")
-                                        + "-o MACs="
-                                        + name));
+                        wanted.add((name.startsWith("hmac-sha2") ? "-o Ciphers=aes128-ctr " : "") + "-o MACs=" + name));
         int port = 2300;
         try (SshConnector connector = connector()) {
             for (String options : wanted) {
-                hosts.host("plain").script("/usr/sbin/sshd -p " + ++port + " " + options).expect();
-                SshTarget target =
-                        target(
-                                "plain",
-                                "-p",
-                                String.valueOf(port),
-                                "-o",
-                                "UserKnownHostsFile=" + folder.resolve("known"),
-                                "-o",
-                                "StrictHostKeyChecking=accept-new");
+                hosts.host("plain")
+                        .script("/usr/sbin/sshd -p " + ++port + " " + options)
+                        .expect();
+                SshTarget target = target(
+                        "plain",
+                        "-p",
+                        String.valueOf(port),
+                        "-o",
+                        "UserKnownHostsFile=" + folder.resolve("known"),
+                        "-o",
+                        "StrictHostKeyChecking=accept-new");
                 try (SshConnection connection = connector.connect(target, LIMIT)) {
                     assertThat(run(connection, "id -un")).as(options).isEqualTo("ops\n");
                 }
@@ -174,55 +171,43 @@ final class ConnectIT {
                 SshConnection two = connector.connect(target("inner"), LIMIT)) {
             assertThat(run(one, "cat /etc/hostname")).isEqualTo("inner\n");
             assertThat(run(two, "cat /etc/hostname")).isEqualTo("inner\n");
-            assertThat(
-                            hosts.host(LabHosts.JUMP)
-                                    .exec("ps -eo args | grep -c '^sshd: ops$\\|^sshd: ops@'")
-                                    .out()
-                                    .strip())
+            assertThat(hosts.host(LabHosts.JUMP)
+                            .exec("ps -eo args | grep -c '^sshd: ops$\\|^sshd: ops@'")
+                            .out()
+                            .strip())
                     .isEqualTo("1");
         }
     }
 
     @Test
     void the_proxy_command_that_inventories_have_is_a_jump() throws Exception {
-        String command =
-                "ProxyCommand=ssh -W %h:%p -q -F "
-                        + hosts.directory().sshConfig()
-                        + " "
-                        + LabHosts.JUMP;
+        String command = "ProxyCommand=ssh -W %h:%p -q -F " + hosts.directory().sshConfig() + " " + LabHosts.JUMP;
         try (SshConnector connector = connector();
-                SshConnection connection =
-                        connector.connect(target("inner", "-o", command), LIMIT)) {
+                SshConnection connection = connector.connect(target("inner", "-o", command), LIMIT)) {
             assertThat(run(connection, "cat /etc/hostname")).isEqualTo("inner\n");
         }
     }
 
     /** As with one-time codes: only a person gets in, and whoever is in leads the way. */
     @Test
-    void a_connection_that_the_user_holds_open_leads_past_a_jump_host_that_refuses_ours()
-            throws Exception {
+    void a_connection_that_the_user_holds_open_leads_past_a_jump_host_that_refuses_ours() throws Exception {
         LabHost jump = hosts.host(LabHosts.JUMP);
         jump.exec("echo 'ops:open sesame' | chpasswd");
-        jump.script(
-                        "/usr/sbin/sshd -p 2601 -o PasswordAuthentication=yes"
-                                + " -o AuthenticationMethods=publickey,password")
+        jump.script("/usr/sbin/sshd -p 2601 -o PasswordAuthentication=yes"
+                        + " -o AuthenticationMethods=publickey,password")
                 .expect();
         Path config = folder.resolve("config");
-        Files.writeString(
-                config,
-                """
-                Host jump
-                  Port 2601
-                  PasswordAuthentication yes
-                  ControlMaster auto
-                  ControlPersist 1m
-                  ControlPath %s/%%C
-                Host *
-                  Include %s
-                """
-                        .formatted(folder, hosts.directory().sshConfig()));
-        SshTarget inner =
-                SshTarget.of("inner", "inner").withArguments(List.of("-F", config.toString()));
+        Files.writeString(config, """
+            Host jump
+              Port 2601
+              PasswordAuthentication yes
+              ControlMaster auto
+              ControlPersist 1m
+              ControlPath %s/%%C
+            Host *
+              Include %s
+            """.formatted(folder, hosts.directory().sshConfig()));
+        SshTarget inner = SshTarget.of("inner", "inner").withArguments(List.of("-F", config.toString()));
 
         Failure refused = failure(inner);
         assertThat(refused.why()).contains("requires a second authentication method");
@@ -252,19 +237,16 @@ final class ConnectIT {
     void proxy_command_and_known_hosts_command_are_used() throws Exception {
         Path config = folder.resolve("config");
         Path used = folder.resolve("used");
-        Files.writeString(
-                config,
-                """
-                Host jump plain
-                  ProxyCommand bash -c 'echo %%n >>%s; exec 3<>/dev/tcp/%%h/%%p; cat <&3 & exec cat >&3'
-                  KnownHostsCommand /usr/bin/grep -F "%%H " %s
-                  UserKnownHostsFile none
-                Host *
-                  Include %s
-                """
-                        .formatted(used, hosts.directory().knownHosts(), hosts.directory().sshConfig()));
-        SshTarget plain =
-                SshTarget.of("plain", "plain").withArguments(List.of("-F", config.toString()));
+        Files.writeString(config, """
+            Host jump plain
+              ProxyCommand bash -c 'echo %%n >>%s; exec 3<>/dev/tcp/%%h/%%p; cat <&3 & exec cat >&3'
+              KnownHostsCommand /usr/bin/grep -F "%%H " %s
+              UserKnownHostsFile none
+            Host *
+              Include %s
+            """.formatted(
+                        used, hosts.directory().knownHosts(), hosts.directory().sshConfig()));
+        SshTarget plain = SshTarget.of("plain", "plain").withArguments(List.of("-F", config.toString()));
         SshTarget inner = SshTarget.of("inner", "inner").withArguments(plain.arguments());
         try (SshConnector connector = connector();
                 SshConnection direct = connector.connect(plain, LIMIT);
@@ -274,32 +256,19 @@ final class ConnectIT {
         }
         assertThat(Files.readAllLines(used)).containsExactly("plain", "jump");
 
-        Failure no =
-                failure(
-                        target(
-                                "plain",
-                                "-o",
-                                "ProxyCommand=sh -c 'echo no way to %h >&2; exit 1'"));
+        Failure no = failure(target("plain", "-o", "ProxyCommand=sh -c 'echo no way to %h >&2; exit 1'"));
         assertThat(no.why()).endsWith("no way to " + address("plain"));
         Failure unknown =
-                failure(
-                        target(
-                                "plain",
-                                "-o",
-                                "KnownHostsCommand=/usr/bin/false",
-                                "-o",
-                                "UserKnownHostsFile=none"));
+                failure(target("plain", "-o", "KnownHostsCommand=/usr/bin/false", "-o", "UserKnownHostsFile=none"));
         assertThat(unknown.why()).contains("KnownHostsCommand", "/usr/bin/false");
     }
 
     @Test
-    void a_key_on_the_list_of_revoked_ones_is_refused_whatever_else_is_known_of_it()
-            throws Exception {
-        String key =
-                LocalCommand.of("ssh-keyscan", "-t", "ed25519", address("plain"))
-                        .expect()
-                        .out()
-                        .split(" ", 2)[1];
+    void a_key_on_the_list_of_revoked_ones_is_refused_whatever_else_is_known_of_it() throws Exception {
+        String key = LocalCommand.of("ssh-keyscan", "-t", "ed25519", address("plain"))
+                .expect()
+                .out()
+                .split(" ", 2)[1];
         Path plainList = Files.writeString(folder.resolve("revoked"), key);
         Path list = folder.resolve("krl");
         LocalCommand.of("ssh-keygen", "-q", "-k", "-f", list.toString(), plainList.toString())
@@ -307,7 +276,9 @@ final class ConnectIT {
         for (Path file : List.of(plainList, list)) {
             assertThat(failure(target("plain", "-o", "RevokedHostKeys=" + file)).why())
                     .contains("is revoked by " + file);
-            connector().connect(target("port", "-o", "RevokedHostKeys=" + file), LIMIT).close();
+            connector()
+                    .connect(target("port", "-o", "RevokedHostKeys=" + file), LIMIT)
+                    .close();
         }
         assertThat(failure(target("port", "-o", "RevokedHostKeys=" + folder)).why())
                 .contains("no host key can be trusted");
@@ -320,12 +291,11 @@ final class ConnectIT {
         plain.exec("echo 'ops:open sesame' | chpasswd");
         plain.script("/usr/sbin/sshd -p 2501 -o MaxAuthTries=2 -o PasswordAuthentication=yes")
                 .expect();
-        plain.script(
-                        "/usr/sbin/sshd -p 2502 -o MaxAuthTries=1 -o PubkeyAuthentication=no -o PasswordAuthentication=yes")
+        plain.script("/usr/sbin/sshd -p 2502 -o MaxAuthTries=1 -o PubkeyAuthentication=no -o"
+                        + " PasswordAuthentication=yes")
                 .expect();
         plain.script("/usr/sbin/sshd -p 2503 -o MACs=umac-128-etm@openssh.com").expect();
-        plain.script(
-                        "/usr/sbin/sshd -p 2504 -o Ciphers=aes128-ctr -o MACs=umac-128-etm@openssh.com")
+        plain.script("/usr/sbin/sshd -p 2504 -o Ciphers=aes128-ctr -o MACs=umac-128-etm@openssh.com")
                 .expect();
         Path known = folder.resolve("known");
         String[] keys = new String[14];
@@ -360,26 +330,23 @@ final class ConnectIT {
         assertThat(many.help()).contains("ansible_ssh_private_key_file");
         Failure macs = failure(at(2504, known, "-i", right.toString()));
         assertThat(macs.why()).contains("no common MACs", "only umac-128-etm@openssh.com");
-        assertThat(macs.help())
-                .contains("MACs in the host's sshd_config: hmac-sha2-256-etm@openssh.com");
+        assertThat(macs.help()).contains("MACs in the host's sshd_config: hmac-sha2-256-etm@openssh.com");
     }
 
     private SshTarget at(int port, Path known, String... words) {
-        List<String> all =
-                new ArrayList<>(
-                        List.of(
-                                "-F",
-                                "none",
-                                "-p",
-                                String.valueOf(port),
-                                "-o",
-                                "User=ops",
-                                "-o",
-                                "IdentityAgent=none",
-                                "-o",
-                                "UserKnownHostsFile=" + known,
-                                "-o",
-                                "StrictHostKeyChecking=accept-new"));
+        List<String> all = new ArrayList<>(List.of(
+                "-F",
+                "none",
+                "-p",
+                String.valueOf(port),
+                "-o",
+                "User=ops",
+                "-o",
+                "IdentityAgent=none",
+                "-o",
+                "UserKnownHostsFile=" + known,
+                "-o",
+                "StrictHostKeyChecking=accept-new"));
         all.addAll(List.of(words));
         return SshTarget.of("plain", address("plain")).withArguments(all);
     }
@@ -401,8 +368,7 @@ final class ConnectIT {
     void a_changed_host_key_is_refused_with_both_fingerprints_and_the_line() throws Exception {
         LabHost port = hosts.host("port");
         Path known = folder.resolve("known");
-        Files.writeString(
-                known, "[" + port.address() + "]:2222 " + publicKey(keyPair("ed25519", "")) + "\n");
+        Files.writeString(known, "[" + port.address() + "]:2222 " + publicKey(keyPair("ed25519", "")) + "\n");
 
         Failure f = failure(target("port", "-o", "UserKnownHostsFile=" + known));
 
@@ -413,8 +379,7 @@ final class ConnectIT {
     }
 
     @Test
-    void a_host_that_is_not_known_is_refused_unless_the_configuration_accepts_new_ones()
-            throws Exception {
+    void a_host_that_is_not_known_is_refused_unless_the_configuration_accepts_new_ones() throws Exception {
         Path known = folder.resolve("known");
         String file = "UserKnownHostsFile=" + known;
 
@@ -422,15 +387,8 @@ final class ConnectIT {
                 .contains("its host key is unknown")
                 .contains(known.toString());
         try (SshConnector connector = connector();
-                SshConnection connection =
-                        connector.connect(
-                                target(
-                                        "plain",
-                                        "-o",
-                                        file,
-                                        "-o",
-                                        "StrictHostKeyChecking=accept-new"),
-                                LIMIT)) {
+                SshConnection connection = connector.connect(
+                        target("plain", "-o", file, "-o", "StrictHostKeyChecking=accept-new"), LIMIT)) {
             assertThat(connection.isAlive()).isTrue();
         }
         assertThat(Files.readString(known)).startsWith(hosts.host("plain").address() + " ssh-");
@@ -442,29 +400,27 @@ final class ConnectIT {
 
     @Test
     void a_host_known_by_its_rsa_or_ecdsa_key_only_shows_that_one() throws Exception {
-        hosts.host("plain")
-                .exec(
-                        """
-                        cd /etc/ssh
-                        for type in rsa ecdsa; do
-                            [ -e ssh_host_${type}_key ] ||
-                                ssh-keygen -q -t $type -N '' -f ssh_host_${type}_key
-                        done
-                        for type in ed25519 rsa ecdsa; do
-                            echo "HostKey /etc/ssh/ssh_host_${type}_key"
-                        done >sshd_config.d/00-keys.conf
-                        systemctl restart ssh
-                        """);
+        hosts.host("plain").exec("""
+            cd /etc/ssh
+            for type in rsa ecdsa; do
+                [ -e ssh_host_${type}_key ] ||
+                    ssh-keygen -q -t $type -N '' -f ssh_host_${type}_key
+            done
+            for type in ed25519 rsa ecdsa; do
+                echo "HostKey /etc/ssh/ssh_host_${type}_key"
+            done >sshd_config.d/00-keys.conf
+            systemctl restart ssh
+            """);
         hosts.host("plain").awaitSsh(LIMIT);
         for (String type : List.of("rsa", "ecdsa")) {
             Path known = folder.resolve(type);
-            String key =
-                    hosts.host("plain").exec("cat /etc/ssh/ssh_host_" + type + "_key.pub").out();
+            String key = hosts.host("plain")
+                    .exec("cat /etc/ssh/ssh_host_" + type + "_key.pub")
+                    .out();
             Files.writeString(known, hosts.host("plain").address() + " " + key);
             try (SshConnector connector = connector();
                     SshConnection connection =
-                            connector.connect(
-                                    target("plain", "-o", "UserKnownHostsFile=" + known), LIMIT)) {
+                            connector.connect(target("plain", "-o", "UserKnownHostsFile=" + known), LIMIT)) {
                 assertThat(run(connection, "id -un")).isEqualTo("ops\n");
             }
         }
@@ -473,10 +429,10 @@ final class ConnectIT {
     @Test
     void a_revoked_key_is_refused_although_it_is_known_as_well() throws Exception {
         Path known = folder.resolve("known");
-        String scanned =
-                LocalCommand.of("ssh-keyscan", "-t", "ed25519", hosts.host("plain").address())
-                        .expect()
-                        .out();
+        String scanned = LocalCommand.of(
+                        "ssh-keyscan", "-t", "ed25519", hosts.host("plain").address())
+                .expect()
+                .out();
         Files.writeString(known, scanned + "@revoked * " + scanned.split(" ", 2)[1]);
 
         assertThat(failure(target("plain", "-o", "UserKnownHostsFile=" + known)).why())
@@ -487,14 +443,13 @@ final class ConnectIT {
     @Test
     void keys_of_each_kind_and_format_log_in() throws Exception {
         record Kind(String type, List<String> more) {}
-        for (Kind kind :
-                List.of(
-                        new Kind("ed25519", List.of()),
-                        new Kind("ecdsa", List.of()),
-                        new Kind("rsa", List.of()),
-                        new Kind("rsa", List.of("-m", "PEM")),
-                        new Kind("ecdsa", List.of("-m", "PEM")),
-                        new Kind("ecdsa", List.of("-m", "PKCS8")))) {
+        for (Kind kind : List.of(
+                new Kind("ed25519", List.of()),
+                new Kind("ecdsa", List.of()),
+                new Kind("rsa", List.of()),
+                new Kind("rsa", List.of("-m", "PEM")),
+                new Kind("ecdsa", List.of("-m", "PEM")),
+                new Kind("ecdsa", List.of("-m", "PKCS8")))) {
             Path key = keyPair(kind.type, "", kind.more.toArray(String[]::new));
             authorize(key);
             Files.delete(Path.of(key + ".pub"));
@@ -515,20 +470,16 @@ final class ConnectIT {
         Path hostKey = keyPair(type, "");
         certify(authority, key, "-n", "ops");
         certify(authority, hostKey, "-h", "-n", address("plain"));
-        for (Path file :
-                List.of(hostKey, Path.of(hostKey + "-cert.pub"), Path.of(authority + ".pub"))) {
+        for (Path file : List.of(hostKey, Path.of(hostKey + "-cert.pub"), Path.of(authority + ".pub"))) {
             plain.put(file, "/etc/ssh/" + file.getFileName(), "600", "root");
         }
         int port = 2400 + List.of("ed25519", "ecdsa", "rsa").indexOf(type);
         String at = " -o %s=/etc/ssh/%s";
-        plain.script(
-                        "/usr/sbin/sshd -o AuthorizedKeysFile=none -p "
-                                + port
-                                + at.formatted("HostKey", hostKey.getFileName())
-                                + at.formatted(
-                                        "HostCertificate", hostKey.getFileName() + "-cert.pub")
-                                + at.formatted(
-                                        "TrustedUserCAKeys", authority.getFileName() + ".pub"))
+        plain.script("/usr/sbin/sshd -o AuthorizedKeysFile=none -p "
+                        + port
+                        + at.formatted("HostKey", hostKey.getFileName())
+                        + at.formatted("HostCertificate", hostKey.getFileName() + "-cert.pub")
+                        + at.formatted("TrustedUserCAKeys", authority.getFileName() + ".pub"))
                 .expect();
         Path known = folder.resolve("known");
         Files.writeString(known, "@cert-authority * " + publicKey(authority) + "\n");
@@ -537,8 +488,7 @@ final class ConnectIT {
                 SshConnection connection = connector.connect(target, LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
         }
-        SshTarget alias =
-                withKey(key, known, "-p", String.valueOf(port), "-o", "HostKeyAlias=elsewhere");
+        SshTarget alias = withKey(key, known, "-p", String.valueOf(port), "-o", "HostKeyAlias=elsewhere");
         assertThat(failure(alias).why())
                 .contains("its certificate was rejected")
                 .contains("elsewhere");
@@ -550,9 +500,7 @@ final class ConnectIT {
     }
 
     private static void certify(Path authority, Path key, String... whom) throws Exception {
-        List<String> words =
-                new ArrayList<>(
-                        List.of("ssh-keygen", "-q", "-s", authority.toString(), "-I", "it"));
+        List<String> words = new ArrayList<>(List.of("ssh-keygen", "-q", "-s", authority.toString(), "-I", "it"));
         words.addAll(List.of(whom));
         words.add(key + ".pub");
         LocalCommand.of(words.toArray(String[]::new)).expect();
@@ -563,11 +511,10 @@ final class ConnectIT {
         Path key = keyPair("ed25519", "correct horse");
         authorize(key);
         List<Boolean> asked = new ArrayList<>();
-        KeyPassphraseSource passphrases =
-                (file, again) -> {
-                    asked.add(again);
-                    return Optional.of((again ? "correct horse" : "wrong").toCharArray());
-                };
+        KeyPassphraseSource passphrases = (file, again) -> {
+            asked.add(again);
+            return Optional.of((again ? "correct horse" : "wrong").toCharArray());
+        };
         try (SshConnector connector = new SshConnector(passphrases);
                 SshConnection one = connector.connect(withKey(key), LIMIT);
                 SshConnection two = connector.connect(withKey(key), LIMIT)) {
@@ -581,11 +528,10 @@ final class ConnectIT {
     @Test
     void the_agent_logs_in_and_its_many_keys_do_not_use_up_the_tries() throws Exception {
         Path socket = folder.resolve("agent");
-        Process agent =
-                new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("agent.log").toFile())
-                        .start();
+        Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("agent.log").toFile())
+                .start();
         try {
             for (int i = 0; i < 200 && !Files.exists(socket); i++) {
                 Thread.sleep(25);
@@ -597,18 +543,16 @@ final class ConnectIT {
             authorize(rsa);
             add(socket, rsa);
             // The lab's own key is in its configuration; without it only the agent can help.
-            SshTarget only =
-                    SshTarget.of("plain", hosts.host("plain").address())
-                            .withArguments(
-                                    List.of(
-                                            "-F",
-                                            "none",
-                                            "-o",
-                                            "User=ops",
-                                            "-o",
-                                            "UserKnownHostsFile=" + hosts.directory().knownHosts(),
-                                            "-o",
-                                            "IdentityAgent=" + socket));
+            SshTarget only = SshTarget.of("plain", hosts.host("plain").address())
+                    .withArguments(List.of(
+                            "-F",
+                            "none",
+                            "-o",
+                            "User=ops",
+                            "-o",
+                            "UserKnownHostsFile=" + hosts.directory().knownHosts(),
+                            "-o",
+                            "IdentityAgent=" + socket));
             try (SshConnector connector = connector();
                     SshConnection connection = connector.connect(only, LIMIT)) {
                 assertThat(run(connection, "id -un")).isEqualTo("ops\n");
@@ -628,27 +572,25 @@ final class ConnectIT {
         assertThat(f.help())
                 .contains("ssh-copy-id -i " + key)
                 .contains("ops@" + hosts.host("plain").address());
-        SshTarget bare =
-                new SshTarget(
-                        "plain",
-                        address("plain"),
-                        OptionalInt.empty(),
-                        Optional.of("ops"),
-                        Optional.of(folder.resolve("nokey").toString()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        // All but the key.
-                        withKey(key).arguments().subList(0, 8),
-                        Optional.empty());
+        SshTarget bare = new SshTarget(
+                "plain",
+                address("plain"),
+                OptionalInt.empty(),
+                Optional.of("ops"),
+                Optional.of(folder.resolve("nokey").toString()),
+                Optional.empty(),
+                Optional.empty(),
+                // All but the key.
+                withKey(key).arguments().subList(0, 8),
+                Optional.empty());
         assertThat(failure(bare).why()).contains(folder.resolve("nokey") + " does not exist");
     }
 
     @Test
     void a_password_logs_in_and_is_never_shown() throws Exception {
         hosts.host("port")
-                .exec(
-                        "echo 'ops:open sesame' | chpasswd; printf 'PasswordAuthentication yes\\n' >"
-                                + " /etc/ssh/sshd_config.d/00-password.conf; systemctl restart ssh");
+                .exec("echo 'ops:open sesame' | chpasswd; printf 'PasswordAuthentication yes\\n' >"
+                        + " /etc/ssh/sshd_config.d/00-password.conf; systemctl restart ssh");
         hosts.host("port").awaitSsh(LIMIT);
         try (SshConnector connector = connector();
                 SshConnection connection = connector.connect(withPassword("open sesame"), LIMIT)) {
@@ -661,18 +603,16 @@ final class ConnectIT {
 
     @Test
     void a_port_where_nothing_listens_and_a_name_that_does_not_exist_are_told_apart() {
-        Failure refused =
-                failure(
-                        new SshTarget(
-                                "plain",
-                                address("plain"),
-                                OptionalInt.of(1),
-                                Optional.of("ops"),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                List.of(),
-                                Optional.empty()));
+        Failure refused = failure(new SshTarget(
+                "plain",
+                address("plain"),
+                OptionalInt.of(1),
+                Optional.of("ops"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty()));
         assertThat(refused.why()).contains("connection refused").contains("port 1");
 
         assertThat(failure(SshTarget.of("gone", "no-such-host.invalid")).why())
@@ -699,19 +639,14 @@ final class ConnectIT {
     @Test
     void the_failed_hop_of_a_chain_is_named_once_and_gives_the_reason() {
         Failure f = failure(target("inner", "-J", "jump:1,plain"));
-        assertThat(f.getMessage())
-                .containsOnlyOnce("through its jump host")
-                .contains("its jump host jump:");
+        assertThat(f.getMessage()).containsOnlyOnce("through its jump host").contains("its jump host jump:");
         assertThat(f.reason()).isEqualTo(SshReason.CONNECTION_REFUSED);
     }
 
     @Test
     void a_jump_host_in_trouble_is_named() {
-        Failure f =
-                failure(
-                        SshTarget.of("inner", "192.0.2.1")
-                                .withArguments(
-                                        List.of("-F", "none", "-J", "ops@no-such-jump.invalid")));
+        Failure f = failure(SshTarget.of("inner", "192.0.2.1")
+                .withArguments(List.of("-F", "none", "-J", "ops@no-such-jump.invalid")));
         assertThat(f.what()).contains("inner").contains("no-such-jump.invalid");
 
         Failure through = failure(target("inner", "-o", "Port=1"));
@@ -727,8 +662,7 @@ final class ConnectIT {
             assertThat(there.firstUnresponsive()).isEmpty();
             HostFaults.inject(jump, new HostFault.Pause());
             assertThatThrownBy(() -> connector.connect(inner, LIMIT))
-                    .hasMessageStartingWith(
-                            "cannot reach inner: its jump host jump stopped responding");
+                    .hasMessageStartingWith("cannot reach inner: its jump host jump stopped responding");
             assertThat(there.firstUnresponsive().orElseThrow().target().name()).isEqualTo("jump");
         } finally {
             HostFaults.undo(jump, new HostFault.Pause());
@@ -740,10 +674,7 @@ final class ConnectIT {
         Path config = folder.resolve("config");
         Files.writeString(config, "Host *\n  NoSuchSetting yes\n");
 
-        Failure f =
-                failure(
-                        SshTarget.of("plain", "plain")
-                                .withArguments(List.of("-F", config.toString())));
+        Failure f = failure(SshTarget.of("plain", "plain").withArguments(List.of("-F", config.toString())));
 
         assertThat(f.why()).contains("line 2");
         assertThat(f.help()).contains("ssh -G -F " + config);
@@ -752,16 +683,9 @@ final class ConnectIT {
     @Test
     void explicit_settings_apply_without_an_ssh_client() throws Exception {
         SshConfigQuery reader =
-                new SshConfigQuery(
-                        new LocalUserAndHost("eva", folder, Map.of()), folder.resolve("etc"));
-        SshSettings settings =
-                reader.read(
-                        new SshConfigQuery.Query(
-                                "web1",
-                                OptionalInt.of(2222),
-                                Optional.of("ops"),
-                                Optional.of("~/key"),
-                                List.of()));
+                new SshConfigQuery(new LocalUserAndHost("eva", folder, Map.of()), folder.resolve("etc"));
+        SshSettings settings = reader.read(new SshConfigQuery.Query(
+                "web1", OptionalInt.of(2222), Optional.of("ops"), Optional.of("~/key"), List.of()));
         assertThat(settings.where()).isEqualTo("ops@web1:2222");
         assertThat(settings.identityFiles()).containsExactly(folder.resolve("key"));
     }
@@ -771,8 +695,7 @@ final class ConnectIT {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 SshConnector connector = connector()) {
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> connector.connect(local(silent), LIMIT))
-                    .isInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> connector.connect(local(silent), LIMIT)).isInstanceOf(InterruptedException.class);
         }
     }
 
@@ -812,34 +735,30 @@ final class ConnectIT {
     }
 
     private static SshTarget withKey(Path key, Path known, String... more) {
-        List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                "-F",
-                                "none",
-                                "-l",
-                                "ops",
-                                "-o",
-                                "IdentityAgent=none",
-                                "-o",
-                                "UserKnownHostsFile=" + known,
-                                "-i",
-                                key.toString()));
+        List<String> words = new ArrayList<>(List.of(
+                "-F",
+                "none",
+                "-l",
+                "ops",
+                "-o",
+                "IdentityAgent=none",
+                "-o",
+                "UserKnownHostsFile=" + known,
+                "-i",
+                key.toString()));
         words.addAll(List.of(more));
         return SshTarget.of("plain", address("plain")).withArguments(words);
     }
 
     private static SshTarget withPassword(String password) {
-        SshTarget target =
-                SshTarget.of("port", address("port"))
-                        .withArguments(
-                                List.of(
-                                        "-F",
-                                        "none",
-                                        "-o",
-                                        "IdentityFile=none",
-                                        "-o",
-                                        "UserKnownHostsFile=" + hosts.directory().knownHosts()));
+        SshTarget target = SshTarget.of("port", address("port"))
+                .withArguments(List.of(
+                        "-F",
+                        "none",
+                        "-o",
+                        "IdentityFile=none",
+                        "-o",
+                        "UserKnownHostsFile=" + hosts.directory().knownHosts()));
         return new SshTarget(
                 target.name(),
                 target.address(),
@@ -855,16 +774,7 @@ final class ConnectIT {
     private Path keyPair(String type, String passphrase, String... more) throws Exception {
         Path key = folder.resolve("key" + System.nanoTime());
         List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                "ssh-keygen",
-                                "-q",
-                                "-t",
-                                type,
-                                "-N",
-                                passphrase,
-                                "-f",
-                                key.toString()));
+                new ArrayList<>(List.of("ssh-keygen", "-q", "-t", type, "-N", passphrase, "-f", key.toString()));
         words.addAll(List.of(more));
         LocalCommand.of(words.toArray(String[]::new)).expect();
         return key;
@@ -875,12 +785,9 @@ final class ConnectIT {
     }
 
     private static void authorize(Path key) throws Exception {
-        assertThat(
-                        hosts.host("plain")
-                                .exec(
-                                        "f=$(echo ~ops)/.ssh/authorized_keys; echo \"$1\" >> $f",
-                                        publicKey(key))
-                                .ok())
+        assertThat(hosts.host("plain")
+                        .exec("f=$(echo ~ops)/.ssh/authorized_keys; echo \"$1\" >> $f", publicKey(key))
+                        .ok())
                 .isTrue();
     }
 

@@ -75,29 +75,26 @@ final class HostConnectionsIT {
     static void up() throws Exception {
         docker = DockerCli.ready(CACHE, QUIET);
         HostOptions plain = HostOptions.standard();
-        hosts =
-                LabHosts.up(
-                        docker,
-                        CACHE,
-                        LAB,
-                        List.of(
-                                new HostSpec(
-                                        "plain",
-                                        plain.withRootLogin().withSmallDisk("/small", 4 << 20)),
-                                new HostSpec(
-                                        "asks",
-                                        plain.withUser("eva")
-                                                .withSudoPassword(PASSWORD)
-                                                .withSudoLecture()
-                                                .withGermanLocale()),
-                                new HostSpec(
-                                        "fish",
-                                        plain.withShell("/usr/bin/fish")
-                                                .withChattyBashrc()
-                                                .withNoexecTmp()
-                                                .withGermanLocale()),
-                                new HostSpec("chatty", plain.withChattyBashrc().withHardened())),
-                        QUIET);
+        hosts = LabHosts.up(
+                docker,
+                CACHE,
+                LAB,
+                List.of(
+                        new HostSpec("plain", plain.withRootLogin().withSmallDisk("/small", 4 << 20)),
+                        new HostSpec(
+                                "asks",
+                                plain.withUser("eva")
+                                        .withSudoPassword(PASSWORD)
+                                        .withSudoLecture()
+                                        .withGermanLocale()),
+                        new HostSpec(
+                                "fish",
+                                plain.withShell("/usr/bin/fish")
+                                        .withChattyBashrc()
+                                        .withNoexecTmp()
+                                        .withGermanLocale()),
+                        new HostSpec("chatty", plain.withChattyBashrc().withHardened())),
+                QUIET);
     }
 
     @AfterAll
@@ -146,12 +143,10 @@ final class HostConnectionsIT {
 
     private static Upload upload(String text, String target) throws Exception {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        String hash =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         return new Upload(
-                new FileContent.Inline(new Value.Text(text), hash, bytes.length),
-                target,
-                "640",
-                Optional.empty());
+                new FileContent.Inline(new Value.Text(text), hash, bytes.length), target, "640", Optional.empty());
     }
 
     private static Failure failure(ThrowingCallable what) {
@@ -162,22 +157,16 @@ final class HostConnectionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "asks", "fish", "chatty"})
-    void a_script_runs_alike_whatever_the_login_shell_says_and_speaks(String name)
-            throws Exception {
+    void a_script_runs_alike_whatever_the_login_shell_says_and_speaks(String name) throws Exception {
         String odd = "a'b\n\\ $HOME \"x\" `id` ü";
         for (RunAs rights : List.of(RunAs.LOGIN, ROOT, RunAs.of("daemon"))) {
             HostAccess host = links.to(name, rights);
-            ScriptResult reply =
-                    host.run(
-                            script(
-                                    "id -un; printf '%s|%s' \"$1\" $#; ls /nix >&2; echo $LC_ALL $PWD; exit 7",
-                                    odd, ""));
+            ScriptResult reply = host.run(
+                    script("id -un; printf '%s|%s' \"$1\" $#; ls /nix >&2; echo $LC_ALL $PWD; exit 7", odd, ""));
             assertThat(reply.status()).isEqualTo(7);
             assertThat(reply.out())
-                    .isEqualTo(
-                            rights.user().orElse(hosts.host(name).user()) + "\n" + odd + "|2C /\n");
-            assertThat(reply.err())
-                    .isEqualTo("ls: cannot access '/nix': No such file or directory\n");
+                    .isEqualTo(rights.user().orElse(hosts.host(name).user()) + "\n" + odd + "|2C /\n");
+            assertThat(reply.err()).isEqualTo("ls: cannot access '/nix': No such file or directory\n");
         }
     }
 
@@ -185,12 +174,7 @@ final class HostConnectionsIT {
     void read_only_scripts_are_pipelined_and_return_in_order() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         List<ScriptResult> replies = new ArrayList<>();
-        host.look(
-                List.of(
-                        script("id -un"),
-                        script("cat; echo >&2 no; exit 3"),
-                        script("echo $1", "x")),
-                replies::add);
+        host.look(List.of(script("id -un"), script("cat; echo >&2 no; exit 3"), script("echo $1", "x")), replies::add);
         assertThat(replies)
                 .containsExactly(
                         new ScriptResult(0, "root\n", ""),
@@ -204,13 +188,11 @@ final class HostConnectionsIT {
         List<ScriptResult> replies = new ArrayList<>();
         Script hangs = Script.of("sleep 1234", Duration.ofMillis(500));
         Failure failure =
-                failure(() ->
-                        host.look(
-                                List.of(script("echo 1"), hangs, script("touch /tmp/after")),
-                                replies::add));
+                failure(() -> host.look(List.of(script("echo 1"), hangs, script("touch /tmp/after")), replies::add));
         assertThat(failure.getMessage()).contains("did not finish within 0.5 s", "sleep 1234");
         assertThat(replies).containsExactly(new ScriptResult(0, "1\n", ""));
-        assertThat(host.run(script("pgrep -f 'sleep 1234'; ls /tmp/after")).out()).isEmpty();
+        assertThat(host.run(script("pgrep -f 'sleep 1234'; ls /tmp/after")).out())
+                .isEmpty();
     }
 
     @Test
@@ -226,14 +208,12 @@ final class HostConnectionsIT {
         Value secret = new Value.Secret(new Value.Text("s3cr3t-word"));
         var environment = new LinkedHashMap<String, Value>();
         environment.put("TOKEN", secret);
-        ScriptResult reply =
-                links.to("plain", ROOT)
-                        .run(
-                                new Script(
-                                        "echo \"$1\"; sh -c 'echo $TOKEN'; cat /proc/[0-9]*/cmdline | tr '\\0' ' '",
-                                        List.of(secret),
-                                        environment,
-                                        Duration.ofSeconds(10)));
+        ScriptResult reply = links.to("plain", ROOT)
+                .run(new Script(
+                        "echo \"$1\"; sh -c 'echo $TOKEN'; cat /proc/[0-9]*/cmdline | tr '\\0' ' '",
+                        List.of(secret),
+                        environment,
+                        Duration.ofSeconds(10)));
         assertThat(reply.out()).startsWith("s3cr3t-word\ns3cr3t-word\n");
         assertThat(reply.out().substring(24)).contains("/bin/sh").doesNotContain("s3cr3t");
         assertThat(links.to("plain", ROOT).run(script("echo x$TOKEN")).out()).isEqualTo("x\n");
@@ -241,11 +221,8 @@ final class HostConnectionsIT {
 
     @Test
     void much_on_one_output_does_not_hold_up_the_other() throws Exception {
-        ScriptResult reply =
-                links.to("plain", ROOT)
-                        .run(
-                                script(
-                                        "head -c 5000000 /dev/zero >&2; echo a; head -c 5000000 /dev/zero >&2"));
+        ScriptResult reply = links.to("plain", ROOT)
+                .run(script("head -c 5000000 /dev/zero >&2; echo a; head -c 5000000 /dev/zero >&2"));
         assertThat(reply.out()).isEqualTo("a\n");
         assertThat(reply.err()).hasSize(10_000_000);
     }
@@ -263,14 +240,12 @@ final class HostConnectionsIT {
     @ValueSource(strings = {"plain", "asks"})
     void a_deadline_ends_all_that_the_script_started(String name) throws Exception {
         HostAccess host = links.to(name, ROOT);
-        Script late =
-                Script.of(
-                        "echo before; sleep 4711 & setsid sleep 4712 & (trap '' TERM; while :; do sleep 1; done)",
-                        Duration.ofMillis(800));
+        Script late = Script.of(
+                "echo before; sleep 4711 & setsid sleep 4712 & (trap '' TERM; while :; do sleep 1; done)",
+                Duration.ofMillis(800));
         Failure failure = failure(() -> host.run(late));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
-        assertThat(failure.what())
-                .isEqualTo("a script on " + name + " did not finish within 0.8 s");
+        assertThat(failure.what()).isEqualTo("a script on " + name + " did not finish within 0.8 s");
         assertThat(failure.evidence()).containsExactly("before");
         assertThat(host.run(script("pgrep -f '^sleep 471[12]'")).out()).isEmpty();
     }
@@ -279,17 +254,14 @@ final class HostConnectionsIT {
     void an_interruption_ends_the_script_on_the_host() throws Exception {
         HostAccess host = links.to("plain", RunAs.LOGIN);
         CompletableFuture<Throwable> end = new CompletableFuture<>();
-        Thread thread =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            try {
-                                ScriptResult unexpected = host.run(script("sleep 4713"));
-                                end.completeExceptionally(
-                                        new AssertionError("ended: " + unexpected));
-                            } catch (Failure | InterruptedException e) {
-                                end.complete(e);
-                            }
-                        });
+        Thread thread = Thread.ofVirtual().start(() -> {
+            try {
+                ScriptResult unexpected = host.run(script("sleep 4713"));
+                end.completeExceptionally(new AssertionError("ended: " + unexpected));
+            } catch (Failure | InterruptedException e) {
+                end.complete(e);
+            }
+        });
         while (!host.run(script("pgrep -f '^sleep 471[3]'")).ok()) {
             Thread.sleep(20);
         }
@@ -299,16 +271,11 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void what_ran_when_the_connection_broke_is_ended_before_anything_else_is_done()
-            throws Exception {
+    void what_ran_when_the_connection_broke_is_ended_before_anything_else_is_done() throws Exception {
         HostAccess host = links.to("plain", ROOT);
-        Failure lost =
-                failure(() ->
-                        host.run(
-                                script(
-                                        "(sleep 7; echo late >/run/late) &"
-                                                + " kill -KILL $(pgrep -f '^sshd: ops'); sleep 7;"
-                                                + " echo late >/run/late")));
+        Failure lost = failure(() -> host.run(script("(sleep 7; echo late >/run/late) &"
+                + " kill -KILL $(pgrep -f '^sshd: ops'); sleep 7;"
+                + " echo late >/run/late")));
         assertThat(lost.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
         assertThat(hosts.host("plain").exec("pgrep -cx sleep").out().strip()).isEqualTo("2");
 
@@ -318,38 +285,28 @@ final class HostConnectionsIT {
 
     @Test
     void a_process_that_only_got_the_same_number_is_left_alone() throws Exception {
-        try (SshConnection connection =
-                new SshConnector(KeyPassphraseSource.NONE)
-                        .connect(
-                                target(hosts.host("plain"), "ops", Optional.empty()),
-                                Duration.ofSeconds(30))) {
+        try (SshConnection connection = new SshConnector(KeyPassphraseSource.NONE)
+                .connect(target(hosts.host("plain"), "ops", Optional.empty()), Duration.ofSeconds(30))) {
             RemoteShell shell = RemoteShell.open(connection, RunAs.LOGIN);
-            ScriptOutput said =
-                    shell.run(
-                            script(
-                                    "exec 2>/dev/null; setsid sleep 77 >/dev/null & echo $!; cat"
-                                            + " /proc/sys/kernel/random/boot_id"),
-                            RemoteShell.MAX_OUTPUT_BYTES);
+            ScriptOutput said = shell.run(
+                    script("exec 2>/dev/null; setsid sleep 77 >/dev/null & echo $!; cat"
+                            + " /proc/sys/kernel/random/boot_id"),
+                    RemoteShell.MAX_OUTPUT_BYTES);
             String[] words = said.outText().strip().split("\n", -1);
             String living = "kill -0 " + words[0] + " && echo yes";
 
-            assertThat(
-                            ProcessTree.kill(
-                                    connection,
-                                    RunAs.LOGIN,
-                                    new ShellProcessId(words[0], "1", words[1])))
+            assertThat(ProcessTree.kill(connection, RunAs.LOGIN, new ShellProcessId(words[0], "1", words[1])))
                     .isTrue();
             assertThat(hosts.host("plain").exec(living).out()).isEqualTo("yes\n");
 
             String start = "set -- $(sed 's/.*) //' /proc/" + words[0] + "/stat); echo ${20}";
-            assertThat(
-                            ProcessTree.kill(
-                                    connection,
-                                    RunAs.LOGIN,
-                                    new ShellProcessId(
-                                            words[0],
-                                            hosts.host("plain").exec(start).out().strip(),
-                                            words[1])))
+            assertThat(ProcessTree.kill(
+                            connection,
+                            RunAs.LOGIN,
+                            new ShellProcessId(
+                                    words[0],
+                                    hosts.host("plain").exec(start).out().strip(),
+                                    words[1])))
                     .isTrue();
             assertThat(hosts.host("plain").exec(living).out()).isEmpty();
         }
@@ -367,8 +324,7 @@ final class HostConnectionsIT {
     @Test
     void a_connection_that_breaks_inside_a_script_is_said_to_leave_it_unknown() throws Exception {
         HostAccess host = links.to("plain", RunAs.LOGIN);
-        Failure failure =
-                failure(() -> host.run(script("kill -KILL $(pgrep -f '^sshd: ops'); sleep 20")));
+        Failure failure = failure(() -> host.run(script("kill -KILL $(pgrep -f '^sshd: ops'); sleep 20")));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
         assertThat(failure.why()).isEqualTo("it is not known whether the script finished");
         assertThat(host.run(script("echo back")).out()).isEqualTo("back\n");
@@ -380,7 +336,8 @@ final class HostConnectionsIT {
         HostAccess host = links.to(name, ROOT);
         Upload upload = upload("grüße\n" + "x".repeat(3_000_000), "/opt/it's here.txt");
         host.upload(upload);
-        String inode = host.run(script("stat -c %i:%a:%U \"$1\"", upload.target())).out();
+        String inode =
+                host.run(script("stat -c %i:%a:%U \"$1\"", upload.target())).out();
         assertThat(inode).endsWith(":640:root\n");
         host.run(script("chmod 600 \"$1\"", upload.target()));
         host.upload(upload);
@@ -394,44 +351,33 @@ final class HostConnectionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"/opt/large", "/dev/shm/large"})
-    void a_file_that_was_sent_early_is_taken_from_there(String target, @TempDir Path here)
-            throws Exception {
+    void a_file_that_was_sent_early_is_taken_from_there(String target, @TempDir Path here) throws Exception {
         HostAccess host = links.to("plain", ROOT);
         Path file = Files.writeString(here.resolve("large"), "x".repeat(5_000_000));
         String sum = Sha256.of(file);
-        Upload upload =
-                new Upload(
-                        new FileContent.Local(file, sum, Files.size(file)),
-                        target,
-                        "640",
-                        Optional.empty());
+        Upload upload = new Upload(new FileContent.Local(file, sum, Files.size(file)), target, "640", Optional.empty());
         host.run(script("mkdir -p \"$1\"", Upload.PREFETCH_DIRECTORY));
         host.upload(upload.prefetch());
         Files.delete(file); // it cannot be sent a second time
         host.upload(upload);
-        assertThat(host.run(script("sha256sum <\"$1\"; stat -c %a \"$1\"", target)).out())
+        assertThat(host.run(script("sha256sum <\"$1\"; stat -c %a \"$1\"", target))
+                        .out())
                 .isEqualTo(sum + "  -\n640\n");
         host.run(script("rm -r \"$@\"", Upload.PREFETCH_DIRECTORY, target));
     }
 
     @Test
-    void a_file_that_changed_here_since_it_was_planned_is_not_put(@TempDir Path here)
-            throws Exception {
+    void a_file_that_changed_here_since_it_was_planned_is_not_put(@TempDir Path here) throws Exception {
         HostAccess host = links.to("plain", ROOT);
         host.upload(upload("old", "/opt/large"));
         Path file = Files.writeString(here.resolve("large"), "x".repeat(5_000_000));
-        Upload planned =
-                new Upload(
-                        new FileContent.Local(file, Sha256.of(file), Files.size(file)),
-                        "/opt/large",
-                        "640",
-                        Optional.empty());
+        Upload planned = new Upload(
+                new FileContent.Local(file, Sha256.of(file), Files.size(file)), "/opt/large", "640", Optional.empty());
         Files.writeString(file, "y".repeat(5_000_000));
         Failure failure = failure(() -> host.upload(planned));
         assertThat(failure.why()).contains("has changed since");
-        assertThat(
-                        host.run(script("cat /opt/large; ls -A /opt | grep rappel; rm /opt/large"))
-                                .out())
+        assertThat(host.run(script("cat /opt/large; ls -A /opt | grep rappel; rm /opt/large"))
+                        .out())
                 .isEqualTo("old");
     }
 
@@ -458,16 +404,15 @@ final class HostConnectionsIT {
 
     @Test
     void a_file_that_cannot_be_put_says_why() throws Exception {
-        assertThat(failure(() -> links.to("plain", ROOT).upload(upload("y", "/nix/file"))).why())
+        assertThat(failure(() -> links.to("plain", ROOT).upload(upload("y", "/nix/file")))
+                        .why())
                 .isEqualTo("there is no folder /nix");
-        assertThat(
-                        failure(() ->
-                                        links.to("plain", RunAs.LOGIN)
-                                                .upload(upload("y", "/etc/file")))
-                                .why())
+        assertThat(failure(() -> links.to("plain", RunAs.LOGIN).upload(upload("y", "/etc/file")))
+                        .why())
                 .contains("Permission denied");
         // Docker mounts it, so that nothing can take its place.
-        assertThat(failure(() -> links.to("plain", ROOT).upload(upload("y", "/etc/hosts"))).help())
+        assertThat(failure(() -> links.to("plain", ROOT).upload(upload("y", "/etc/hosts")))
+                        .help())
                 .contains("findmnt /etc/hosts");
     }
 
@@ -475,13 +420,12 @@ final class HostConnectionsIT {
     void bytes_are_read_as_they_are() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         host.run(script("printf '\\000\\377\\n\\200x' >/opt/bytes"));
-        assertThat(host.read("/opt/bytes", 100).orElseThrow())
-                .containsExactly(0, 0xff, '\n', 0x80, 'x');
+        assertThat(host.read("/opt/bytes", 100).orElseThrow()).containsExactly(0, 0xff, '\n', 0x80, 'x');
         host.run(script("rm /opt/bytes"));
         assertThat(host.read("/opt/bytes", 100)).isEmpty();
-        assertThat(failure(() -> host.read("/etc/passwd", 10)).why())
-                .contains("exceeds the limit of 10 bytes");
-        assertThat(failure(() -> links.to("plain", RunAs.LOGIN).read("/etc/shadow", 1000)).why())
+        assertThat(failure(() -> host.read("/etc/passwd", 10)).why()).contains("exceeds the limit of 10 bytes");
+        assertThat(failure(() -> links.to("plain", RunAs.LOGIN).read("/etc/shadow", 1000))
+                        .why())
                 .contains("Permission denied");
     }
 
@@ -491,10 +435,10 @@ final class HostConnectionsIT {
         try (var channel = host.connect("127.0.0.1", 22, Duration.ofSeconds(10))) {
             ByteBuffer greeting = ByteBuffer.allocate(7);
             while (greeting.hasRemaining() && channel.read(greeting) >= 0) {}
-            assertThat(new String(greeting.array(), StandardCharsets.US_ASCII))
-                    .isEqualTo("SSH-2.0");
+            assertThat(new String(greeting.array(), StandardCharsets.US_ASCII)).isEqualTo("SSH-2.0");
         }
-        assertThat(failure(() -> host.connect("127.0.0.1", 1, Duration.ofSeconds(10))).why())
+        assertThat(failure(() -> host.connect("127.0.0.1", 1, Duration.ofSeconds(10)))
+                        .why())
                 .contains("Connection refused");
     }
 
@@ -503,8 +447,7 @@ final class HostConnectionsIT {
         links.lock("plain", "ann on her laptop");
         SshTarget asRoot = target(hosts.host("plain"), "root", Optional.empty());
         try (HostConnections bob = open(Optional.empty());
-                HostConnections root =
-                        HostConnections.open(List.of(asRoot), KeyPassphraseSource.NONE)) {
+                HostConnections root = HostConnections.open(List.of(asRoot), KeyPassphraseSource.NONE)) {
             for (HostConnections other : List.of(bob, root)) {
                 Failure failure = failure(() -> other.lock("plain", "bob"));
                 assertThat(failure.kind()).isEqualTo(Failure.Kind.LOCKED);
@@ -545,24 +488,20 @@ final class HostConnectionsIT {
         Thread.sleep(200);
         assertThat(links.to("plain", RunAs.LOGIN).run(script("true")).ok()).isTrue();
         try (HostConnections bob = open(Optional.empty())) {
-            assertThat(failure(() -> bob.lock("plain", "bob")).kind())
-                    .isEqualTo(Failure.Kind.LOCKED);
+            assertThat(failure(() -> bob.lock("plain", "bob")).kind()).isEqualTo(Failure.Kind.LOCKED);
         }
     }
 
     /** Starts a script that goes on for long, and waits until it is at work. */
-    private static void begin(HostConnections on, String host, RunAs rights, String seconds)
-            throws Exception {
+    private static void begin(HostConnections on, String host, RunAs rights, String seconds) throws Exception {
         HostAccess access = on.to(host, rights);
-        Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        ScriptResult _ =
-                                access.run(script("sleep " + seconds + "; echo >>/tmp/twice"));
-                    } catch (Failure | InterruptedException expected) {
-                        // Its connection ends before it does.
-                    }
-                });
+        Thread.ofVirtual().start(() -> {
+            try {
+                ScriptResult _ = access.run(script("sleep " + seconds + "; echo >>/tmp/twice"));
+            } catch (Failure | InterruptedException expected) {
+                // Its connection ends before it does.
+            }
+        });
         while (!isAtWork(host, seconds)) {
             Thread.sleep(20);
         }
@@ -618,10 +557,13 @@ final class HostConnectionsIT {
                     .hasSize(3)
                     .allSatisfy(one -> assertThat(one).matches("(sh, )?sleep \\(process \\d+\\)"));
             assertThat(next.clear("plain")).isEmpty();
-            assertThat(hosts.host("plain").exec("pgrep -ax sleep | cut -d' ' -f2- | sort").out())
+            assertThat(hosts.host("plain")
+                            .exec("pgrep -ax sleep | cut -d' ' -f2- | sort")
+                            .out())
                     .isEqualTo("sleep 4803\nsleep 4804\nsleep 4806\nsleep 4813\n");
             assertThat(hosts.host("plain").exec("ls /tmp/twice").out()).isEmpty();
-            assertThat(hosts.host("plain").exec("ps -eo stat,args | grep ^T").out()).isEmpty();
+            assertThat(hosts.host("plain").exec("ps -eo stat,args | grep ^T").out())
+                    .isEmpty();
         } finally {
             hosts.host("plain").exec("pkill -x sleep");
         }
@@ -635,8 +577,7 @@ final class HostConnectionsIT {
             take(next, "asks");
             Failure failure = failure(() -> next.clear("asks"));
             assertThat(failure.kind()).isEqualTo(Failure.Kind.LOCKED);
-            assertThat(failure.why())
-                    .contains("sleep (process ", "runs as root, and eva is not permitted");
+            assertThat(failure.why()).contains("sleep (process ", "runs as root, and eva is not permitted");
             assertThat(isAtWork("asks", "4820")).isTrue();
             String command = failure.help().substring(failure.help().indexOf("kill -KILL"));
             hosts.host("asks").exec(command);
@@ -653,8 +594,7 @@ final class HostConnectionsIT {
         host.exec("touch /run/nologin");
         try {
             assertThat(open.run(script("echo on")).out()).isEqualTo("on\n");
-            assertThat(failure(() -> links.logIn("chatty")).kind())
-                    .isEqualTo(Failure.Kind.UNREACHABLE);
+            assertThat(failure(() -> links.logIn("chatty")).kind()).isEqualTo(Failure.Kind.UNREACHABLE);
         } finally {
             host.exec("rm /run/nologin");
         }
@@ -696,8 +636,7 @@ final class HostConnectionsIT {
             assertThat(asked.what()).isEqualTo("asks: sudo does not allow eva to run as root");
             assertThat(asked.why()).isEqualTo("sudo requires a password, but none was given");
             assertThat(asked.help()).contains("-K").contains("ansible_become_password");
-            assertThat(failure(() -> wrong.to("asks", ROOT)).why())
-                    .isEqualTo("sudo rejected the password");
+            assertThat(failure(() -> wrong.to("asks", ROOT)).why()).isEqualTo("sudo rejected the password");
             Failure nobody = failure(() -> none.to("plain", RunAs.of("nobodyhere")));
             assertThat(nobody.why()).isEqualTo("user nobodyhere does not exist on the host");
             assertThat(nobody.help()).contains("become_user");
@@ -708,20 +647,17 @@ final class HostConnectionsIT {
     @Test
     void what_a_login_brings_with_it_does_not_change_how_our_shells_work() throws Exception {
         LabHost host = hosts.host("chatty");
-        host.exec(
-                """
-                cp -p ~ops/.bashrc /root/before
-                sed -i '1i export CDPATH=/usr POSIXLY_CORRECT=1 GLOBIGNORE="*"; set -f; export SHELLOPTS' ~ops/.bashrc
-                sed -i '1i stat() { echo mine; }; module() { echo loaded; }; export -f stat module' ~ops/.bashrc
-                """);
+        host.exec("""
+            cp -p ~ops/.bashrc /root/before
+            sed -i '1i export CDPATH=/usr POSIXLY_CORRECT=1 GLOBIGNORE="*"; set -f; export SHELLOPTS' ~ops/.bashrc
+            sed -i '1i stat() { echo mine; }; module() { echo loaded; }; export -f stat module' ~ops/.bashrc
+            """);
         try {
             links.lock("chatty", "a test");
             for (RunAs rights : List.of(RunAs.LOGIN, ROOT)) {
                 HostAccess access = links.to("chatty", rights);
-                String uses =
-                        "cat <<E\nhere\nE\nstat -c %a /; cd /; cd bin; echo /etc/host[n]ame; env | grep TMP";
-                assertThat(access.run(script(uses)))
-                        .isEqualTo(new ScriptResult(1, "here\n755\n/etc/hostname\n", ""));
+                String uses = "cat <<E\nhere\nE\nstat -c %a /; cd /; cd bin; echo /etc/host[n]ame; env | grep TMP";
+                assertThat(access.run(script(uses))).isEqualTo(new ScriptResult(1, "here\n755\n/etc/hostname\n", ""));
                 Script late = Script.of("sleep 4714 & sleep 4715", Duration.ofMillis(1500));
                 assertThat(failure(() -> access.run(late)).why()).startsWith("it was killed");
                 assertThat(host.exec("pgrep -fx 'sleep 471[45]'").out()).isEmpty();
@@ -732,8 +668,7 @@ final class HostConnectionsIT {
             // Longer than TMOUT.
             Thread.sleep(5500);
             try (HostConnections bob = open(Optional.empty())) {
-                assertThat(failure(() -> bob.lock("chatty", "bob")).why())
-                        .startsWith("held by a test since 20");
+                assertThat(failure(() -> bob.lock("chatty", "bob")).why()).startsWith("held by a test since 20");
             }
         } finally {
             host.exec("mv /root/before ~ops/.bashrc");
@@ -743,17 +678,16 @@ final class HostConnectionsIT {
     @Test
     void two_names_of_one_machine_resolve_to_the_first(@TempDir Path early) throws Exception {
         LabHost plain = hosts.host("plain");
-        SshTarget again =
-                new SshTarget(
-                        "again",
-                        "plain",
-                        OptionalInt.empty(),
-                        Optional.of("root"),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of("-F", plain.directory().sshConfig().toString()),
-                        Optional.empty());
+        SshTarget again = new SshTarget(
+                "again",
+                "plain",
+                OptionalInt.empty(),
+                Optional.of("root"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of("-F", plain.directory().sshConfig().toString()),
+                Optional.empty());
         List<SshTarget> both = List.of(target(plain, "ops", Optional.empty()), again);
         try (HostConnections names = HostConnections.open(both, KeyPassphraseSource.NONE)) {
             names.lock("plain", "a test");
@@ -769,24 +703,19 @@ final class HostConnectionsIT {
             // One file under both names at once, each time whole.
             byte[] bytes = new byte[3 << 20];
             Path file = Files.write(early.resolve("file"), bytes);
-            String hash =
-                    HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            String hash = HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
             plain.exec("mkdir -p /srv/both/.rappel.999999999 && touch /srv/both/.rappel.old");
-            Upload upload =
-                    new Upload(
-                            new FileContent.Local(file, hash, bytes.length),
-                            "/srv/both/file",
-                            "644",
-                            Optional.empty());
+            Upload upload = new Upload(
+                    new FileContent.Local(file, hash, bytes.length), "/srv/both/file", "644", Optional.empty());
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 List<Future<?>> puts = new ArrayList<>();
                 for (String name : List.of("plain", "again", "plain", "again")) {
                     HostAccess host = names.to(name, ROOT);
-                    puts.add(
-                            threads.submit(() -> {
-                                host.upload(upload);
-                                return null;
-                            }));
+                    puts.add(threads.submit(() -> {
+                        host.upload(upload);
+                        return null;
+                    }));
                 }
                 for (Future<?> put : puts) {
                     assertThat(put.get()).isNull();
@@ -799,8 +728,7 @@ final class HostConnectionsIT {
 
     /** Hardening guides set {@code MaxSessions 2}; with 1 the lock alone takes all of it. */
     @Test
-    void a_host_that_allows_one_session_on_a_connection_is_worked_on_all_the_same()
-            throws Exception {
+    void a_host_that_allows_one_session_on_a_connection_is_worked_on_all_the_same() throws Exception {
         LabHost host = hosts.host("chatty");
         String few = "/etc/ssh/sshd_config.d/00-few.conf";
         host.exec("echo 'MaxSessions 1' > " + few + "; systemctl restart ssh");

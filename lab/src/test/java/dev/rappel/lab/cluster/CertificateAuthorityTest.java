@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class CertificateAuthorityTest {
     private static final List<String> NAMES = List.of("172.30.0.2", "127.0.0.1", "localhost", "n1");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @EnumSource(KeyFormat.class)
-    void a_member_gets_a_certificate_for_all_its_names_and_both_directions(KeyFormat form)
-            throws Exception {
+    void a_member_gets_a_certificate_for_all_its_names_and_both_directions(KeyFormat form) throws Exception {
         CertificateAuthority pki = CertificateAuthority.create(folder, form, Clock.systemUTC());
         X509Certificate server =
                 CertificateAuthority.parse(pki.issue("n1", NAMES, pki.newKey()).certificate());
@@ -37,8 +37,7 @@ final class CertificateAuthorityTest {
 
         server.verify(ca.getPublicKey());
         server.checkValidity();
-        assertThat(server.getExtendedKeyUsage())
-                .containsExactlyInAnyOrder("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
+        assertThat(server.getExtendedKeyUsage()).containsExactlyInAnyOrder("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
         assertThat(server.getSubjectAlternativeNames())
                 .extracting(name -> name.get(0) + ":" + name.get(1))
                 .containsExactly("7:172.30.0.2", "7:127.0.0.1", "2:localhost", "2:n1");
@@ -58,16 +57,14 @@ final class CertificateAuthorityTest {
         }
         try (var files = Files.list(folder)) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder(
-                            "ca.pem", "ca-key.pem", "client.pem", "client-key.pem");
+                    .containsExactlyInAnyOrder("ca.pem", "ca-key.pem", "client.pem", "client-key.pem");
         }
         assertThat(Security.getProvider("BC")).isNull();
     }
 
     @ParameterizedTest
     @EnumSource(KeyFormat.class)
-    void an_authority_opened_again_issues_what_the_first_one_trusts(KeyFormat form)
-            throws Exception {
+    void an_authority_opened_again_issues_what_the_first_one_trusts(KeyFormat form) throws Exception {
         CertificateAuthority.create(folder, form, Clock.systemUTC());
         CertificateAuthority again = CertificateAuthority.open(folder, form, Clock.systemUTC());
         CertificateAuthority.parse(again.issue("n4", NAMES, again.newKey()).certificate())
@@ -78,8 +75,7 @@ final class CertificateAuthorityTest {
     void it_is_valid_from_an_hour_ago_for_hosts_whose_clock_is_behind() throws Exception {
         Instant now = Instant.parse("2031-05-06T07:08:09Z");
         CertificateAuthority pki =
-                CertificateAuthority.create(
-                        folder, KeyFormat.PKCS8, Clock.fixed(now, ZoneOffset.UTC));
+                CertificateAuthority.create(folder, KeyFormat.PKCS8, Clock.fixed(now, ZoneOffset.UTC));
         X509Certificate server =
                 CertificateAuthority.parse(pki.issue("n1", NAMES, pki.newKey()).certificate());
         server.checkValidity(Date.from(now.minusSeconds(3600)));
@@ -96,30 +92,23 @@ final class CertificateAuthorityTest {
         Path key = Files.writeString(folder.resolve("n1-key.pem"), member.key());
         Path certificate = Files.writeString(folder.resolve("n1.pem"), member.certificate());
 
-        List<String> rewrite =
-                switch (form) {
-                    case PKCS8 -> List.of("openssl", "pkey", "-in", key.toString());
-                    case PKCS1 -> List.of("openssl", "rsa", "-traditional", "-in", key.toString());
-                    case SEC1 -> List.of("openssl", "ec", "-in", key.toString());
-                };
+        List<String> rewrite = switch (form) {
+            case PKCS8 -> List.of("openssl", "pkey", "-in", key.toString());
+            case PKCS1 -> List.of("openssl", "rsa", "-traditional", "-in", key.toString());
+            case SEC1 -> List.of("openssl", "ec", "-in", key.toString());
+        };
         String written = LocalCommand.of(rewrite).expect().out();
         switch (form) {
             // openssl adds the public key to an EC key, the JDK does not; both are PKCS#8.
             case PKCS8 -> assertThat(member.key()).startsWith("-----BEGIN PRIVATE KEY-----\n");
             case PKCS1, SEC1 -> assertThat(member.key()).isEqualTo(written);
         }
-        String ofKey =
-                LocalCommand.of("openssl", "pkey", "-pubout", "-in", key.toString()).expect().out();
-        String ofCertificate =
-                LocalCommand.of(
-                                "openssl",
-                                "x509",
-                                "-pubkey",
-                                "-noout",
-                                "-in",
-                                certificate.toString())
-                        .expect()
-                        .out();
+        String ofKey = LocalCommand.of("openssl", "pkey", "-pubout", "-in", key.toString())
+                .expect()
+                .out();
+        String ofCertificate = LocalCommand.of("openssl", "x509", "-pubkey", "-noout", "-in", certificate.toString())
+                .expect()
+                .out();
         assertThat(ofKey).isEqualTo(ofCertificate);
         for (String purpose : List.of("sslserver", "sslclient")) {
             LocalCommand.of(

@@ -32,8 +32,7 @@ final class ClusterSpecTest {
     void an_unknown_style_or_key_form_is_told_the_known_ones() {
         assertThat(usage(() -> ConfigStyle.of("yaml")).help())
                 .isEqualTo("use one of: flags, debian, env, file, wrapper, dropin, kubeadm");
-        assertThat(usage(() -> KeyFormat.of("der")).help())
-                .isEqualTo("use one of: pkcs8, pkcs1, sec1");
+        assertThat(usage(() -> KeyFormat.of("der")).help()).isEqualTo("use one of: pkcs8, pkcs1, sec1");
     }
 
     @ParameterizedTest

@@ -18,13 +18,11 @@ final class FiveMembersIT {
         TestLab lab = TestLab.up("it-cluster-five", 6);
         try {
             Release release = lab.release("3.7");
-            ClusterSpec spec =
-                    ClusterSpec.of(5, release.version())
-                            .style(ConfigStyle.ENV)
-                            .tls(TlsMode.mutual(KeyFormat.SEC1))
-                            .withLearner();
-            LabCluster cluster =
-                    LabCluster.start(spec, lab.hosts(6), release, lab.folder(), TestLab.progress());
+            ClusterSpec spec = ClusterSpec.of(5, release.version())
+                    .style(ConfigStyle.ENV)
+                    .tls(TlsMode.mutual(KeyFormat.SEC1))
+                    .withLearner();
+            LabCluster cluster = LabCluster.start(spec, lab.hosts(6), release, lab.folder(), TestLab.progress());
             ClusterStatus status = cluster.settle(Duration.ofSeconds(30));
             assertThat(status.members()).hasSize(6);
             assertThat(status.members().stream().flatMap(m -> m.answer().stream()))

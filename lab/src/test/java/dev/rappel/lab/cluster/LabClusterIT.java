@@ -41,10 +41,8 @@ final class LabClusterIT {
         }
     }
 
-    private LabCluster start(ClusterSpec spec, Release release)
-            throws Failure, InterruptedException {
-        return LabCluster.start(
-                spec, lab.hosts(spec.hosts()), release, lab.folder(), TestLab.progress());
+    private LabCluster start(ClusterSpec spec, Release release) throws Failure, InterruptedException {
+        return LabCluster.start(spec, lab.hosts(spec.hosts()), release, lab.folder(), TestLab.progress());
     }
 
     private LabCluster three(String minor, TlsMode tls) throws Failure, InterruptedException {
@@ -54,15 +52,13 @@ final class LabClusterIT {
 
     @ParameterizedTest
     @CsvSource({"3.4,env,SEC1", "3.5,wrapper,PKCS1", "3.6,dropin,PKCS8", "3.7,debian,SEC1"})
-    void three_members_of_every_minor_are_one_cluster(String minor, String style, KeyFormat keys)
-            throws Exception {
+    void three_members_of_every_minor_are_one_cluster(String minor, String style, KeyFormat keys) throws Exception {
         Release release = lab.release(minor);
-        LabCluster cluster =
-                start(
-                        ClusterSpec.of(3, release.version())
-                                .style(ConfigStyle.of(style))
-                                .tls(TlsMode.mutual(keys)),
-                        release);
+        LabCluster cluster = start(
+                ClusterSpec.of(3, release.version())
+                        .style(ConfigStyle.of(style))
+                        .tls(TlsMode.mutual(keys)),
+                release);
         ClusterStatus status = cluster.settle(Duration.ofSeconds(20));
         assertThat(status.leader()).isPresent();
         assertThat(status.members()).allMatch(member -> member.unit().equals("active"));
@@ -79,11 +75,13 @@ final class LabClusterIT {
         cluster.stop();
         assertThat(cluster.status().members())
                 .allMatch(m -> m.unit().equals("inactive") && m.answer().isEmpty());
-        assertThat(catchThrowableOfType(Failure.class, () -> cluster.etcdctl("get", "rope")).why())
+        assertThat(catchThrowableOfType(Failure.class, () -> cluster.etcdctl("get", "rope"))
+                        .why())
                 .contains("n1=inactive");
         cluster.startAgain(TestLab.progress());
         for (LabMember member : cluster.members()) {
-            assertThat(cluster.etcdctl("--endpoints=" + member.clientUrl(), "get", "rope").out())
+            assertThat(cluster.etcdctl("--endpoints=" + member.clientUrl(), "get", "rope")
+                            .out())
                     .isEqualTo("rope\nanchored\n");
         }
     }
@@ -111,19 +109,18 @@ final class LabClusterIT {
                 .containsEntry("etcd_client_url", "https://" + lab.host(0).address() + ":2379");
         // From this machine, with what is in the folder.
         CertificateAuthority pki = again.pki().orElseThrow();
-        assertThat(
-                        LocalCommand.of(
-                                        "curl",
-                                        "-fsS",
-                                        "--cacert",
-                                        pki.ca().toString(),
-                                        "--cert",
-                                        pki.client().toString(),
-                                        "--key",
-                                        pki.clientKey().toString(),
-                                        again.members().get(1).clientUrl() + "/version")
-                                .run()
-                                .out())
+        assertThat(LocalCommand.of(
+                                "curl",
+                                "-fsS",
+                                "--cacert",
+                                pki.ca().toString(),
+                                "--cert",
+                                pki.client().toString(),
+                                "--key",
+                                pki.clientKey().toString(),
+                                again.members().get(1).clientUrl() + "/version")
+                        .run()
+                        .out())
                 .contains("3.7.1");
         again.wipe();
         assertThat(LabCluster.open(lab.folder(), lab.hosts(4))).isEmpty();
@@ -131,16 +128,14 @@ final class LabClusterIT {
 
     @ParameterizedTest
     @CsvSource({"3.4,flags", "3.7,file"})
-    void a_learner_comes_to_a_cluster_and_does_not_vote(String minor, String style)
-            throws Exception {
+    void a_learner_comes_to_a_cluster_and_does_not_vote(String minor, String style) throws Exception {
         Release release = lab.release(minor);
-        LabCluster cluster =
-                start(
-                        ClusterSpec.of(3, release.version())
-                                .style(ConfigStyle.of(style))
-                                .tls(TlsMode.mutual(KeyFormat.PKCS8))
-                                .withLearner(),
-                        release);
+        LabCluster cluster = start(
+                ClusterSpec.of(3, release.version())
+                        .style(ConfigStyle.of(style))
+                        .tls(TlsMode.mutual(KeyFormat.PKCS8))
+                        .withLearner(),
+                release);
         ClusterStatus status = cluster.status();
         assertThat(cluster.members()).hasSize(4);
         assertThat(status.isHealthy()).isTrue();
@@ -173,8 +168,7 @@ final class LabClusterIT {
     }
 
     @Test
-    void a_killed_member_comes_back_and_a_frozen_one_answers_nobody_until_it_wakes()
-            throws Exception {
+    void a_killed_member_comes_back_and_a_frozen_one_answers_nobody_until_it_wakes() throws Exception {
         LabCluster cluster = three("3.5", TlsMode.off());
         EtcdFaults faults = new EtcdFaults(cluster);
         String pid = lab.host(0).exec("systemctl show -p MainPID etcd").out();
@@ -192,16 +186,16 @@ final class LabClusterIT {
     }
 
     @Test
-    void a_member_that_cannot_start_is_told_with_its_own_words_and_nothing_is_left()
-            throws Exception {
+    void a_member_that_cannot_start_is_told_with_its_own_words_and_nothing_is_left() throws Exception {
         Release release = lab.release("3.7");
-        ClusterSpec spec =
-                ClusterSpec.of(1, release.version()).flag("enable-v2", "true"); // gone since 3.6
+        ClusterSpec spec = ClusterSpec.of(1, release.version()).flag("enable-v2", "true"); // gone since 3.6
         Failure failure = catchThrowableOfType(Failure.class, () -> start(spec, release));
         assertThat(failure.what()).isEqualTo("etcd on n1 did not come up");
         assertThat(failure.why()).contains("its unit keeps failing");
         assertThat(failure.evidence()).anyMatch(line -> line.contains("enable-v2"));
-        assertThat(lab.host(0).exec("ls /usr/local/bin/etcd /etc/systemd/system/etcd.service").ok())
+        assertThat(lab.host(0)
+                        .exec("ls /usr/local/bin/etcd /etc/systemd/system/etcd.service")
+                        .ok())
                 .isFalse();
         assertThat(Files.exists(lab.folder().resolve("cluster.json"))).isFalse();
     }
@@ -209,30 +203,23 @@ final class LabClusterIT {
     @Test
     void an_interrupted_start_leaves_no_etcd_behind() throws Exception {
         Release release = lab.release("3.7");
-        ProgressListener interrupting =
-                what ->
-                        new ProgressListener.Step() {
-                            @Override
-                            public void now(String detail) {
-                                if (detail.startsWith("waiting")) {
-                                    Thread.currentThread().interrupt();
-                                }
-                            }
-                        };
-        InterruptedException stopped =
-                catchThrowableOfType(
-                        InterruptedException.class,
-                        () ->
-                                LabCluster.start(
-                                        ClusterSpec.of(3, release.version()),
-                                        lab.hosts(3),
-                                        release,
-                                        lab.folder(),
-                                        interrupting));
+        ProgressListener interrupting = what -> new ProgressListener.Step() {
+            @Override
+            public void now(String detail) {
+                if (detail.startsWith("waiting")) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        };
+        InterruptedException stopped = catchThrowableOfType(
+                InterruptedException.class,
+                () -> LabCluster.start(
+                        ClusterSpec.of(3, release.version()), lab.hosts(3), release, lab.folder(), interrupting));
         assertThat(stopped).isNotNull();
         Thread.interrupted(); // the next commands of this thread are to run
         for (LabHost host : lab.hosts(3)) {
-            assertThat(host.exec("pgrep -x etcd || ls /usr/local/bin/etcd").ok()).isFalse();
+            assertThat(host.exec("pgrep -x etcd || ls /usr/local/bin/etcd").ok())
+                    .isFalse();
         }
     }
 
@@ -240,19 +227,17 @@ final class LabClusterIT {
     void wiping_leaves_the_host_as_it_was() throws Exception {
         LabHost host = lab.host(0);
         LabCluster.wipe(List.of(host));
-        String list =
-                "getent passwd etcd; find /etc /usr/bin /usr/local/bin /usr/lib/systemd/system"
-                        + " /var/lib -xdev \\( -name '*etcd*' -o -path '/etc/etcd*' \\)";
+        String list = "getent passwd etcd; find /etc /usr/bin /usr/local/bin /usr/lib/systemd/system"
+                + " /var/lib -xdev \\( -name '*etcd*' -o -path '/etc/etcd*' \\)";
         String before = host.exec(list).out();
         for (ConfigStyle style : ConfigStyle.values()) {
             Release release = lab.release("3.7");
-            LabCluster cluster =
-                    start(
-                            ClusterSpec.of(1, release.version())
-                                    .style(style)
-                                    .withSeparateWal()
-                                    .tls(TlsMode.mutual(KeyFormat.SEC1)),
-                            release);
+            LabCluster cluster = start(
+                    ClusterSpec.of(1, release.version())
+                            .style(style)
+                            .withSeparateWal()
+                            .tls(TlsMode.mutual(KeyFormat.SEC1)),
+                    release);
             assertThat(host.exec(list).out()).isNotEqualTo(before);
             cluster.wipe();
             assertThat(host.exec(list).out()).as(style.word()).isEqualTo(before);

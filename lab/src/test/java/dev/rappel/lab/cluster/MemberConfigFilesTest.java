@@ -31,10 +31,8 @@ final class MemberConfigFilesTest {
     static Stream<Arguments> styles() {
         return Stream.of(ConfigStyle.values())
                 .filter(style -> style != ConfigStyle.KUBEADM) // whose files kubeadm writes
-                .flatMap(style ->
-                        Stream.of(
-                                Arguments.of(style, TlsMode.off()),
-                                Arguments.of(style, TlsMode.mutual(KeyFormat.PKCS8))));
+                .flatMap(style -> Stream.of(
+                        Arguments.of(style, TlsMode.off()), Arguments.of(style, TlsMode.mutual(KeyFormat.PKCS8))));
     }
 
     @ParameterizedTest
@@ -48,15 +46,14 @@ final class MemberConfigFilesTest {
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
     void everything_that_can_differ_reaches_the_files(ConfigStyle style) throws Exception {
-        ClusterSpec spec =
-                ClusterSpec.of(3, V3_4)
-                        .style(style)
-                        .withSeparateWal()
-                        .restart(RestartPolicy.ALWAYS)
-                        .snapshotCount(500)
-                        .flag("grpc-keepalive-interval", "2m")
-                        .flag("auto-compaction-retention", "8")
-                        .variable("GOGC", "75");
+        ClusterSpec spec = ClusterSpec.of(3, V3_4)
+                .style(style)
+                .withSeparateWal()
+                .restart(RestartPolicy.ALWAYS)
+                .snapshotCount(500)
+                .flag("grpc-keepalive-interval", "2m")
+                .flag("auto-compaction-retention", "8")
+                .variable("GOGC", "75");
         String name = style.word() + "-more.txt";
         assertThat(shown(files(spec), name)).isEqualTo(golden(name));
     }
@@ -64,8 +61,7 @@ final class MemberConfigFilesTest {
     /** etcd 3.4 and later die of an option that comes as a flag and as a variable. */
     @ParameterizedTest
     @MethodSource("styles")
-    void no_option_is_given_as_a_flag_and_as_a_variable(ConfigStyle style, TlsMode tls)
-            throws Exception {
+    void no_option_is_given_as_a_flag_and_as_a_variable(ConfigStyle style, TlsMode tls) throws Exception {
         ClusterSpec spec = ClusterSpec.of(1, V3_4).style(style).tls(tls).withSeparateWal();
         List<String> given = new ArrayList<>();
         List<String> variables = new ArrayList<>();
@@ -73,11 +69,9 @@ final class MemberConfigFilesTest {
             if (style == ConfigStyle.FILE && !file.path().endsWith(".service")) {
                 continue;
             }
-            for (String line : file.text().lines().filter(l -> !l.startsWith("#")).toList()) {
-                Pattern.compile("--([a-z-]+)=")
-                        .matcher(line)
-                        .results()
-                        .forEach(found -> given.add(found.group(1)));
+            for (String line :
+                    file.text().lines().filter(l -> !l.startsWith("#")).toList()) {
+                Pattern.compile("--([a-z-]+)=").matcher(line).results().forEach(found -> given.add(found.group(1)));
                 Pattern.compile("(?:^|Environment=\"?)(ETCD_[A-Z_]+)=")
                         .matcher(line)
                         .results()
@@ -104,24 +98,16 @@ final class MemberConfigFilesTest {
     }
 
     private static String shown(List<InstalledFile> files, String name) throws IOException {
-        String text =
-                files.stream()
-                        .map(file ->
-                                "### %s %s %s\n%s"
-                                        .formatted(
-                                                file.path(),
-                                                file.mode(),
-                                                file.owner(),
-                                                file.text()))
-                        .collect(Collectors.joining("\n"));
+        String text = files.stream()
+                .map(file -> "### %s %s %s\n%s".formatted(file.path(), file.mode(), file.owner(), file.text()))
+                .collect(Collectors.joining("\n"));
         Path left = Files.createDirectories(Path.of("target", "golden"));
         Files.writeString(left.resolve(name), text);
         return text;
     }
 
     private static String golden(String name) throws IOException {
-        try (InputStream stream =
-                MemberConfigFilesTest.class.getResourceAsStream("golden/" + name)) {
+        try (InputStream stream = MemberConfigFilesTest.class.getResourceAsStream("golden/" + name)) {
             return stream == null
                     ? "no golden text " + name
                     : new String(stream.readAllBytes(), StandardCharsets.UTF_8);

@@ -36,12 +36,11 @@ final class StylesIT {
     private static final List<String> MINORS = List.of("3.4", "3.5", "3.6", "3.7");
     private static final List<ConfigStyle> STYLES = List.of(ConfigStyle.values());
     private static final List<RestartPolicy> RESTARTS = List.of(RestartPolicy.values());
-    private static final List<TlsMode> TLS =
-            List.of(
-                    TlsMode.off(),
-                    TlsMode.mutual(KeyFormat.PKCS8),
-                    TlsMode.mutual(KeyFormat.PKCS1),
-                    TlsMode.mutual(KeyFormat.SEC1));
+    private static final List<TlsMode> TLS = List.of(
+            TlsMode.off(),
+            TlsMode.mutual(KeyFormat.PKCS8),
+            TlsMode.mutual(KeyFormat.PKCS1),
+            TlsMode.mutual(KeyFormat.SEC1));
 
     private TestLab lab;
     private final List<Release> releases = new ArrayList<>();
@@ -65,31 +64,22 @@ final class StylesIT {
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
     void every_minor_runs_configured_so(ConfigStyle style) throws Exception {
-        Parallel.untilFailure(
-                IntStream.range(0, MINORS.size()).boxed().toList(),
-                i -> {
-                    runs(style, lab.host(i), releases.get(i), STYLES.indexOf(style) + i);
-                    return i;
-                });
+        Parallel.untilFailure(IntStream.range(0, MINORS.size()).boxed().toList(), i -> {
+            runs(style, lab.host(i), releases.get(i), STYLES.indexOf(style) + i);
+            return i;
+        });
     }
 
-    private void runs(ConfigStyle style, LabHost host, Release release, int turn)
-            throws Failure, InterruptedException {
-        ClusterSpec spec =
-                ClusterSpec.of(1, release.version())
-                        .style(style)
-                        .tls(TLS.get(turn % TLS.size()))
-                        .restart(RESTARTS.get(turn % RESTARTS.size()));
+    private void runs(ConfigStyle style, LabHost host, Release release, int turn) throws Failure, InterruptedException {
+        ClusterSpec spec = ClusterSpec.of(1, release.version())
+                .style(style)
+                .tls(TLS.get(turn % TLS.size()))
+                .restart(RESTARTS.get(turn % RESTARTS.size()));
         spec = (turn / 2) % 2 == 0 ? spec.withSeparateWal() : spec;
         String what = release.version() + " " + style.word() + " " + spec.tls();
 
         LabCluster cluster =
-                LabCluster.start(
-                        spec,
-                        List.of(host),
-                        release,
-                        lab.folder().resolve(host.name()),
-                        TestLab.progress());
+                LabCluster.start(spec, List.of(host), release, lab.folder().resolve(host.name()), TestLab.progress());
 
         // As a person would look: over SSH, as the normal user, with sudo.
         String url = cluster.members().getFirst().clientUrl();
@@ -105,20 +95,12 @@ final class StylesIT {
                 .as(what)
                 .isEqualTo(spec.separateWal() ? "1" : "0");
         String exe = MemberFileLayout.of(style).etcd();
-        assertThat(
-                        ssh(
-                                host,
-                                "tr '\\0' ' ' </proc/$(systemctl show --value -p MainPID etcd)/cmdline"))
+        assertThat(ssh(host, "tr '\\0' ' ' </proc/$(systemctl show --value -p MainPID etcd)/cmdline"))
                 .as(what)
                 .startsWith(exe);
         assertThat(ssh(host, "stat -c '%U:%G %a' " + exe)).as(what).isEqualTo("root:root 755");
         if (spec.tls() instanceof TlsMode.Mutual) {
-            assertThat(
-                            ssh(
-                                    host,
-                                    "sudo stat -c '%a %U' "
-                                            + MemberFileLayout.PKI
-                                            + "/server-key.pem"))
+            assertThat(ssh(host, "sudo stat -c '%a %U' " + MemberFileLayout.PKI + "/server-key.pem"))
                     .as(what)
                     .isEqualTo("600 " + MemberFileLayout.of(style).user());
         }
@@ -128,22 +110,18 @@ final class StylesIT {
     /** kubespray writes two variables that newer etcds do not know; else nothing is amiss. */
     private static void nothingIsUnknown(ConfigStyle style, LabHost host, String what)
             throws Failure, InterruptedException {
-        String journal =
-                ssh(
-                        host,
-                        "sudo journalctl -o cat --no-pager _SYSTEMD_INVOCATION_ID="
-                                + "$(systemctl show --value -p InvocationID etcd)");
+        String journal = ssh(
+                host,
+                "sudo journalctl -o cat --no-pager _SYSTEMD_INVOCATION_ID="
+                        + "$(systemctl show --value -p InvocationID etcd)");
         assertThat(journal).as(what).isNotEmpty();
-        Set<String> unknown =
-                Pattern.compile("unrecognized environment variable.*?(ETCD_[A-Z_]+)")
-                        .matcher(journal)
-                        .results()
-                        .map((MatchResult found) -> found.group(1))
-                        .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> unknown = Pattern.compile("unrecognized environment variable.*?(ETCD_[A-Z_]+)")
+                .matcher(journal)
+                .results()
+                .map((MatchResult found) -> found.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
         Set<String> allowed =
-                style == ConfigStyle.ENV
-                        ? Set.of("ETCD_PROXY", "ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK")
-                        : Set.of();
+                style == ConfigStyle.ENV ? Set.of("ETCD_PROXY", "ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK") : Set.of();
         assertThat(allowed).as(what + ": unknown variables").containsAll(unknown);
         if (style != ConfigStyle.ENV) {
             assertThat(journal.lines().filter(line -> line.contains("deprecated")))
@@ -155,6 +133,8 @@ final class StylesIT {
 
     private static String ssh(LabHost host, String line) throws Failure, InterruptedException {
         LocalCommand.Result result = host.ssh(line).run();
-        return result.out().strip().isEmpty() ? result.err().strip() : result.out().strip();
+        return result.out().strip().isEmpty()
+                ? result.err().strip()
+                : result.out().strip();
     }
 }

@@ -27,8 +27,9 @@ final class TestLab {
         this.name = name;
         this.docker = DockerCli.ready(cache, progress());
         LabHosts.down(docker, cache, name, ProgressListener.SILENT); // what a killed run left
-        List<HostSpec> specs =
-                IntStream.rangeClosed(1, count).mapToObj(i -> HostSpec.standard("n" + i)).toList();
+        List<HostSpec> specs = IntStream.rangeClosed(1, count)
+                .mapToObj(i -> HostSpec.standard("n" + i))
+                .toList();
         this.hosts = LabHosts.up(docker, cache, name, specs, progress());
     }
 
@@ -71,9 +72,7 @@ final class TestLab {
 
                 @Override
                 public void done(String outcome) {
-                    System.out.printf(
-                            "  ✓ %s: %s, %.2f s%n",
-                            what, outcome, (System.nanoTime() - begin) / 1e9);
+                    System.out.printf("  ✓ %s: %s, %.2f s%n", what, outcome, (System.nanoTime() - begin) / 1e9);
                 }
 
                 @Override

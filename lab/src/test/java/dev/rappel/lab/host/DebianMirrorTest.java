@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class DebianMirrorTest {
     private static final String MIRROR = "https://mirror.example/company/debian";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** This machine, whose apt reads another configuration. */
-    private record WithOwnApt(Path configuration, List<String> distribution)
-            implements LocalMachine {
+    private record WithOwnApt(Path configuration, List<String> distribution) implements LocalMachine {
         @Override
         public String variable(String name) {
             return "";
@@ -44,8 +44,7 @@ final class DebianMirrorTest {
         }
 
         @Override
-        public LocalCommand.Result run(List<String> words, LocalCommand command)
-                throws Failure, InterruptedException {
+        public LocalCommand.Result run(List<String> words, LocalCommand command) throws Failure, InterruptedException {
             return command.with("APT_CONFIG", configuration.toString()).run();
         }
     }
@@ -56,23 +55,17 @@ final class DebianMirrorTest {
         Files.createDirectories(folder.resolve("lists/partial"));
         Files.createDirectories(folder.resolve("cache/archives/partial"));
         Files.createDirectories(folder.resolve("sources"));
-        Files.writeString(
-                folder.resolve("apt.conf"),
-                """
-                Dir::Etc::SourceList "/dev/null";
-                Dir::Etc::SourceParts "FOLDER/sources";
-                Dir::State::Lists "FOLDER/lists";
-                Dir::State::status "/dev/null";
-                Dir::Cache "FOLDER/cache";
-                Acquire::http::Proxy "http://127.0.0.1:3128";
-                """
-                        .replace("FOLDER", folder.toString()));
+        Files.writeString(folder.resolve("apt.conf"), """
+            Dir::Etc::SourceList "/dev/null";
+            Dir::Etc::SourceParts "FOLDER/sources";
+            Dir::State::Lists "FOLDER/lists";
+            Dir::State::status "/dev/null";
+            Dir::Cache "FOLDER/cache";
+            Acquire::http::Proxy "http://127.0.0.1:3128";
+            """.replace("FOLDER", folder.toString()));
         String arch = architecture();
         Files.writeString(
-                folder.resolve(
-                        "lists/mirror.example_company_debian_dists_bookworm_main_binary-"
-                                + arch
-                                + "_Packages"),
+                folder.resolve("lists/mirror.example_company_debian_dists_bookworm_main_binary-" + arch + "_Packages"),
                 """
                 Package: base-files
                 Version: 12
@@ -83,8 +76,7 @@ final class DebianMirrorTest {
                 SHA256: %s
                 Description: none
 
-                """
-                        .formatted(arch, "0".repeat(64)));
+                """.formatted(arch, "0".repeat(64)));
     }
 
     private static String architecture() throws Exception {
@@ -100,16 +92,14 @@ final class DebianMirrorTest {
     @Test
     void a_companys_mirror_is_taken_from_deb822_with_its_keys_and_proxy() throws Exception {
         Path key = Files.writeString(folder.resolve("company.asc"), "key");
-        String source =
-                """
-                Types: deb
-                URIs: %s/
-                Suites: bookworm
-                Components: main
-                Trusted: yes
-                Signed-By: %s
-                """
-                        .formatted(MIRROR, key);
+        String source = """
+            Types: deb
+            URIs: %s/
+            Suites: bookworm
+            Components: main
+            Trusted: yes
+            Signed-By: %s
+            """.formatted(MIRROR, key);
 
         assertThat(found("company.sources", source, "debian"))
                 .isEqualTo(new DebianMirror(MIRROR, List.of(key), "http://127.0.0.1:3128"));
@@ -134,15 +124,13 @@ final class DebianMirrorTest {
 
     @Test
     void armour_is_taken_off_a_key() {
-        byte[] key =
-                "a key that is longer than a line of its armour, by far and more"
-                        .getBytes(StandardCharsets.UTF_8);
-        String armoured =
-                "-----BEGIN PGP PUBLIC KEY BLOCK-----\nComment: none\n\n"
-                        + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key)
-                        + "\n=njUN\n-----END PGP PUBLIC KEY BLOCK-----\n";
+        byte[] key = "a key that is longer than a line of its armour, by far and more".getBytes(StandardCharsets.UTF_8);
+        String armoured = "-----BEGIN PGP PUBLIC KEY BLOCK-----\nComment: none\n\n"
+                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key)
+                + "\n=njUN\n-----END PGP PUBLIC KEY BLOCK-----\n";
 
-        assertThat(AptTrustFiles.binary(armoured.getBytes(StandardCharsets.UTF_8))).isEqualTo(key);
+        assertThat(AptTrustFiles.binary(armoured.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(key);
         assertThat(AptTrustFiles.binary(key)).isEqualTo(key);
     }
 }

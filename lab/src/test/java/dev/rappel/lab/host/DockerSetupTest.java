@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The set-up of Docker on each kind of machine; the machine is scripted. */
 final class DockerSetupTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** A machine that says what it is and notes what is done to it. */
     private static final class Scripted implements LocalMachine {
@@ -61,8 +62,7 @@ final class DockerSetupTest {
         public LocalCommand.Result run(List<String> words, LocalCommand command) {
             String line = String.join(" ", words);
             if (line.startsWith("docker version")) {
-                return new LocalCommand.Result(
-                        words, answers ? 0 : 1, "20.10\n", answers ? "" : silence);
+                return new LocalCommand.Result(words, answers ? 0 : 1, "20.10\n", answers ? "" : silence);
             }
             done.add(line);
             if (line.contains("install") && line.contains("docker.io")) {
@@ -80,14 +80,11 @@ final class DockerSetupTest {
     }
 
     private void refused(Scripted machine, String what, String help) {
-        assertThatThrownBy(() -> ready(machine))
-                .isInstanceOfSatisfying(
-                        Failure.class,
-                        f -> {
-                            assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED);
-                            assertThat(f.getMessage()).contains(what);
-                            assertThat(f.help()).contains(help);
-                        });
+        assertThatThrownBy(() -> ready(machine)).isInstanceOfSatisfying(Failure.class, f -> {
+            assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED);
+            assertThat(f.getMessage()).contains(what);
+            assertThat(f.help()).contains(help);
+        });
         assertThat(machine.done).isEmpty();
     }
 

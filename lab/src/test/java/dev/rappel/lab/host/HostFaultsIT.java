@@ -32,13 +32,8 @@ final class HostFaultsIT {
     static void up() throws Exception {
         docker = DockerCli.ready(CACHE, new Shown());
         HostOptions small = HostOptions.standard().withSmallDisk("/var/lib/small", 8 << 20);
-        LabHosts hosts =
-                LabHosts.up(
-                        docker,
-                        CACHE,
-                        LAB,
-                        List.of(new HostSpec("n1", small), HostSpec.standard("n2")),
-                        new Shown());
+        LabHosts hosts = LabHosts.up(
+                docker, CACHE, LAB, List.of(new HostSpec("n1", small), HostSpec.standard("n2")), new Shown());
         one = hosts.host("n1");
         two = hosts.host("n2");
     }
@@ -73,8 +68,7 @@ final class HostFaultsIT {
         assertThat(login()).isFalse();
 
         HostFaults.undo(one, fault);
-        assertThat(one.ssh("ls /var/lib/survives /tmp/vanishes").run().out())
-                .isEqualTo("/var/lib/survives\n");
+        assertThat(one.ssh("ls /var/lib/survives /tmp/vanishes").run().out()).isEqualTo("/var/lib/survives\n");
         one.exec("rm /var/lib/survives");
     }
 
@@ -111,7 +105,8 @@ final class HostFaultsIT {
         for (LabHost host : List.of(one, two)) {
             for (String port : List.of("2379", "2380")) {
                 host.exec(
-                        "systemd-run -q --unit=listen-$1 /usr/sbin/sshd -D -p $1; until ss -Hltn \"sport = :$1\" | grep -q .; do sleep 0.05; done",
+                        "systemd-run -q --unit=listen-$1 /usr/sbin/sshd -D -p $1; until ss -Hltn \"sport = :$1\" |"
+                                + " grep -q .; do sleep 0.05; done",
                         port);
             }
         }
@@ -141,18 +136,15 @@ final class HostFaultsIT {
         HostFault fault = new HostFault.FillDisk("/var/lib/small/etcd", 65_536);
         HostFaults.inject(one, fault);
 
-        assertThat(HostFaults.active(one))
-                .containsExactly(new HostFault.FillDisk("/var/lib/small", 65_536));
+        assertThat(HostFaults.active(one)).containsExactly(new HostFault.FillDisk("/var/lib/small", 65_536));
         assertThat(one.exec("head -c 40000 /dev/zero >/var/lib/small/a").ok()).isTrue();
-        assertThat(one.exec("head -c 80000 /dev/zero >/var/lib/small/b").err())
-                .contains("No space left on device");
+        assertThat(one.exec("head -c 80000 /dev/zero >/var/lib/small/b").err()).contains("No space left on device");
 
         HostFaults.undo(one, fault);
         assertThat(one.exec("head -c 800000 /dev/zero >/var/lib/small/b").ok()).isTrue();
 
         assertThatThrownBy(() -> HostFaults.inject(one, new HostFault.FillDisk("/var/lib", 4096)))
-                .isInstanceOfSatisfying(
-                        Failure.class, f -> assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED))
+                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED))
                 .hasMessageContaining("this machine's own disk");
     }
 
@@ -171,7 +163,10 @@ final class HostFaultsIT {
         HostFault fault = new HostFault.NarrowNetwork(100_000);
         possible(fault);
         inject(fault);
-        assertThat(one.ssh("head -c 200000 /dev/zero | tr '\\0' x").expect().out().strip())
+        assertThat(one.ssh("head -c 200000 /dev/zero | tr '\\0' x")
+                        .expect()
+                        .out()
+                        .strip())
                 .hasSize(200_000);
         assertThat(one.exec("tc -s qdisc show dev eth0").out())
                 .contains("overlimits")
@@ -183,10 +178,9 @@ final class HostFaultsIT {
         HostFault fault = new HostFault.SlowNetwork(Duration.ofMillis(200));
         possible(fault);
         inject(fault);
-        assertThat(
-                        two.exec("ping -c 2 n1 | sed -n 's/.*min.*= \\([0-9]*\\)\\..*/\\1/p'")
-                                .out()
-                                .strip())
+        assertThat(two.exec("ping -c 2 n1 | sed -n 's/.*min.*= \\([0-9]*\\)\\..*/\\1/p'")
+                        .out()
+                        .strip())
                 .satisfies(ms -> assertThat(Integer.parseInt(ms)).isGreaterThanOrEqualTo(200));
     }
 
@@ -196,9 +190,8 @@ final class HostFaultsIT {
         possible(fault);
         inject(fault);
         // A lower bound: a machine that is busy is slower, never faster.
-        String sync =
-                "start=$(date +%s%N); dd if=/dev/zero of=/var/t bs=64k count=16 oflag=dsync 2>/dev/null;"
-                        + " echo $((($(date +%s%N) - start) / 1000000)); rm /var/t";
+        String sync = "start=$(date +%s%N); dd if=/dev/zero of=/var/t bs=64k count=16 oflag=dsync 2>/dev/null;"
+                + " echo $((($(date +%s%N) - start) / 1000000)); rm /var/t";
         assertThat(Integer.parseInt(one.exec(sync).out().strip())).isGreaterThan(1500);
     }
 
@@ -229,21 +222,14 @@ final class HostFaultsIT {
 
     private static boolean login() throws Exception {
         return LocalCommand.of(
-                        "ssh",
-                        "-F",
-                        one.directory().sshConfig().toString(),
-                        "-o",
-                        "ConnectTimeout=2",
-                        "n1",
-                        "true")
+                        "ssh", "-F", one.directory().sshConfig().toString(), "-o", "ConnectTimeout=2", "n1", "true")
                 .within(Duration.ofSeconds(10))
                 .run()
                 .ok();
     }
 
     private static boolean reaches(LabHost from, LabHost to, int port) throws Exception {
-        return from.exec(
-                        "timeout 2 bash -c \"</dev/tcp/$1/$2\"", to.address(), String.valueOf(port))
+        return from.exec("timeout 2 bash -c \"</dev/tcp/$1/$2\"", to.address(), String.valueOf(port))
                 .ok();
     }
 }

@@ -26,31 +26,26 @@ final class HostOptionsIT {
     static void up() throws Exception {
         docker = DockerCli.ready(CACHE, new Shown());
         HostOptions plain = HostOptions.standard();
-        hosts =
-                LabHosts.up(
-                        docker,
-                        CACHE,
-                        LAB,
-                        List.of(
-                                new HostSpec("plain", plain),
-                                new HostSpec(
-                                        "asks",
-                                        plain.withUser("eva")
-                                                .withSudoPassword(PASSWORD)
-                                                .withSudoLecture()),
-                                new HostSpec(
-                                        "odd",
-                                        plain.withRootLogin()
-                                                .withSshPort(2222)
-                                                .withChattyBashrc()
-                                                .withGermanLocale()
-                                                .withNoexecTmp()),
-                                new HostSpec(
-                                        "fish",
-                                        plain.withShell("/usr/bin/fish").withChattyBashrc()),
-                                new HostSpec("sh", plain.withShell("/bin/sh")),
-                                new HostSpec("hard", plain.withHardened())),
-                        new Shown());
+        hosts = LabHosts.up(
+                docker,
+                CACHE,
+                LAB,
+                List.of(
+                        new HostSpec("plain", plain),
+                        new HostSpec(
+                                "asks",
+                                plain.withUser("eva").withSudoPassword(PASSWORD).withSudoLecture()),
+                        new HostSpec(
+                                "odd",
+                                plain.withRootLogin()
+                                        .withSshPort(2222)
+                                        .withChattyBashrc()
+                                        .withGermanLocale()
+                                        .withNoexecTmp()),
+                        new HostSpec("fish", plain.withShell("/usr/bin/fish").withChattyBashrc()),
+                        new HostSpec("sh", plain.withShell("/bin/sh")),
+                        new HostSpec("hard", plain.withHardened())),
+                new Shown());
     }
 
     @AfterAll
@@ -60,11 +55,10 @@ final class HostOptionsIT {
 
     @Test
     void a_plain_host_has_none_of_it() throws Exception {
-        assertThat(
-                        out(
-                                "plain",
-                                "id -un; sudo -n id -un; echo $0; printf '#!/bin/sh\\necho ran\\n' >/tmp/x;"
-                                        + " chmod 755 /tmp/x; /tmp/x; rm /tmp/x"))
+        assertThat(out(
+                        "plain",
+                        "id -un; sudo -n id -un; echo $0; printf '#!/bin/sh\\necho ran\\n' >/tmp/x;"
+                                + " chmod 755 /tmp/x; /tmp/x; rm /tmp/x"))
                 .isEqualTo("ops\nroot\nbash\nran\n");
         assertThat(hosts.host("plain").ssh("ls /nope").run().err()).contains("No such file");
         assertThat(asRoot("plain").ok()).isFalse();
@@ -75,7 +69,8 @@ final class HostOptionsIT {
         LabHost host = hosts.host("asks");
         assertThat(host.user()).isEqualTo("eva");
         assertThat(host.ssh("sudo -n true").run().err()).contains("a password is required");
-        assertThat(host.ssh("sudo -S -p asked: id -u").input("wrong\n").run().ok()).isFalse();
+        assertThat(host.ssh("sudo -S -p asked: id -u").input("wrong\n").run().ok())
+                .isFalse();
 
         LocalCommand.Result right =
                 host.ssh("sudo -S -p asked: id -u").input(PASSWORD + "\n").run();
@@ -100,21 +95,20 @@ final class HostOptionsIT {
     @Test
     void a_chatty_start_up_file_talks_before_the_command() throws Exception {
         assertThat(out("odd", "echo answer")).isEqualTo("Welcome to odd, mind the gap.\nanswer\n");
-        assertThat(out("fish", "echo answer"))
-                .isEqualTo("Welcome to fish, mind the gap.\nanswer\n");
+        assertThat(out("fish", "echo answer")).isEqualTo("Welcome to fish, mind the gap.\nanswer\n");
     }
 
     @Test
     void a_german_host_answers_in_german() throws Exception {
-        assertThat(hosts.host("odd").ssh("ls /nope").run().err())
-                .contains("Datei oder Verzeichnis nicht gefunden");
+        assertThat(hosts.host("odd").ssh("ls /nope").run().err()).contains("Datei oder Verzeichnis nicht gefunden");
         assertThat(hosts.host("odd").ssh("sudo ls /nope").run().err())
                 .contains("Datei oder Verzeichnis nicht gefunden");
     }
 
     @Test
     void nothing_in_a_noexec_tmp_can_be_executed() throws Exception {
-        LocalCommand.Result result = hosts.host("odd").ssh("cp /bin/true /tmp/x && /tmp/x").run();
+        LocalCommand.Result result =
+                hosts.host("odd").ssh("cp /bin/true /tmp/x && /tmp/x").run();
         assertThat(result.ok()).isFalse();
         assertThat(result.err()).contains("Keine Berechtigung");
     }
@@ -134,7 +128,10 @@ final class HostOptionsIT {
             LocalCommand.Result full = host.ssh(shell).input(document).run();
             assertThat(full.out()).as(shell).isEmpty();
             assertThat(full.err()).as(shell).contains("here-document").contains("No space left");
-            assertThat(host.ssh(shell).input("export TMPDIR=/dev/shm\n" + document).run().out())
+            assertThat(host.ssh(shell)
+                            .input("export TMPDIR=/dev/shm\n" + document)
+                            .run()
+                            .out())
                     .as(shell)
                     .isEqualTo("body\n");
         }

@@ -42,14 +42,13 @@ final class LabHostsIT {
 
     @Test
     void three_hosts_boot_side_by_side_and_let_their_user_in() throws Exception {
-        LabHosts hosts =
-                up(HostSpec.standard("n1"), HostSpec.standard("n2"), HostSpec.standard("n3"));
+        LabHosts hosts = up(HostSpec.standard("n1"), HostSpec.standard("n2"), HostSpec.standard("n3"));
 
         for (LabHost host : hosts.all()) {
-            assertThat(host.ssh("hostname; sudo -n id -u").expect().out())
-                    .isEqualTo(host.name() + "\n0\n");
+            assertThat(host.ssh("hostname; sudo -n id -u").expect().out()).isEqualTo(host.name() + "\n0\n");
             assertThat(host.exec("systemctl is-system-running").out()).isEqualTo("running\n");
-            assertThat(host.exec("command -v python3 python perl-modules").out()).isEmpty();
+            assertThat(host.exec("command -v python3 python perl-modules").out())
+                    .isEmpty();
         }
         assertThat(hosts.host("n1").exec("getent hosts n2").out())
                 .startsWith(hosts.host("n2").address());
@@ -63,8 +62,7 @@ final class LabHostsIT {
                 .isEqualTo(hosts.all().stream().map(LabHost::toString).toList());
 
         assertThatThrownBy(() -> up(HostSpec.standard("n1")))
-                .isInstanceOfSatisfying(
-                        Failure.class, f -> assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED))
+                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED))
                 .hasMessageContaining("hosts-it already exists");
         assertThat(hosts.host("n3").ssh("true").run().ok()).isTrue();
     }
@@ -89,7 +87,8 @@ final class LabHostsIT {
         host.exec("cp /bin/sleep /opt/runs; setsid /opt/runs 100 &");
         host.putText("x", "/opt/runs", "0644", "root:root");
 
-        assertThat(host.exec("cd '/usr/local/lib/new folder'; stat -c '%a %U %s %n' *").out())
+        assertThat(host.exec("cd '/usr/local/lib/new folder'; stat -c '%a %U %s %n' *")
+                        .out())
                 .isEqualTo("755 ops 30000000 big\n");
         assertThat(host.exec("cat \"/tmp/it's\"").out()).isEqualTo("käse\n");
         assertThatThrownBy(() -> host.putText("x", "/tmp/y", "0600", "nobody-there"))
@@ -99,18 +98,15 @@ final class LabHostsIT {
 
     @Test
     void hosts_behind_a_jump_host_are_reached_through_it_alone() throws Exception {
-        LabHosts hosts =
-                up(
-                        new HostSpec("n1", HostOptions.standard().withBehindJump()),
-                        new HostSpec(
-                                "n2", HostOptions.standard().withBehindJump().withSshPort(2222)));
+        LabHosts hosts = up(
+                new HostSpec("n1", HostOptions.standard().withBehindJump()),
+                new HostSpec("n2", HostOptions.standard().withBehindJump().withSshPort(2222)));
 
         assertThat(hosts.all()).extracting(LabHost::name).containsExactly("jump", "n1", "n2");
         assertThat(hosts.targets()).extracting(LabHost::name).containsExactly("n1", "n2");
         for (LabHost host : hosts.targets()) {
             assertThat(host.ssh("hostname").expect().out()).isEqualTo(host.name() + "\n");
-            String direct =
-                    "timeout 2 bash -c '</dev/tcp/" + host.address() + "/" + host.port() + "'";
+            String direct = "timeout 2 bash -c '</dev/tcp/" + host.address() + "/" + host.port() + "'";
             assertThat(LocalCommand.of("sh", "-c", direct).run().ok()).isFalse();
             HostFaults.inject(host, new HostFault.Reboot());
             assertThat(LocalCommand.of("sh", "-c", direct).run().ok()).isFalse();
@@ -137,27 +133,20 @@ final class LabHostsIT {
     @Test
     void an_interrupted_start_leaves_nothing() throws Exception {
         CountDownLatch booting = new CountDownLatch(1);
-        ProgressListener notice =
-                what -> {
-                    if (what.startsWith("booting")) {
-                        booting.countDown();
-                    }
-                    return new ProgressListener.Step() {};
-                };
+        ProgressListener notice = what -> {
+            if (what.startsWith("booting")) {
+                booting.countDown();
+            }
+            return new ProgressListener.Step() {};
+        };
         AtomicReference<Throwable> end = new AtomicReference<>();
-        Thread user =
-                new Thread(() -> {
-                    try {
-                        LabHosts.up(
-                                docker,
-                                CACHE,
-                                LAB,
-                                List.of(HostSpec.standard("n1"), HostSpec.standard("n2")),
-                                notice);
-                    } catch (Failure | InterruptedException e) {
-                        end.set(e);
-                    }
-                });
+        Thread user = new Thread(() -> {
+            try {
+                LabHosts.up(docker, CACHE, LAB, List.of(HostSpec.standard("n1"), HostSpec.standard("n2")), notice);
+            } catch (Failure | InterruptedException e) {
+                end.set(e);
+            }
+        });
         user.start();
         booting.await();
         while (docker.lines("ps", "-aq", "--filter", "label=" + DockerLabels.LAB + "=" + LAB)
@@ -176,9 +165,7 @@ final class LabHostsIT {
         LabNetwork.make(docker, LAB, "another attempt");
 
         assertThatThrownBy(() -> up(HostSpec.standard("n1")))
-                .isInstanceOfSatisfying(
-                        Failure.class,
-                        f -> assertThat(f.help()).contains("lab down --name hosts-it"));
+                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.help()).contains("lab down --name hosts-it"));
         LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT);
         nothingIsLeft();
     }

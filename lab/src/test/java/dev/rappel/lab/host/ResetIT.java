@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ResetIT {
     private static final String LAB = "reset-it";
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
-    private static final HostOptions OPTIONS =
-            HostOptions.standard().withSmallDisk("/var/lib/small", 4 << 20);
+    private static final HostOptions OPTIONS = HostOptions.standard().withSmallDisk("/var/lib/small", 4 << 20);
 
     private static final LabHost.Reset IN_PLACE = new LabHost.Reset(false, List.of());
 
@@ -31,9 +30,8 @@ final class ResetIT {
     @BeforeAll
     static void up() throws Exception {
         docker = DockerCli.ready(CACHE, new Shown());
-        host =
-                LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("n1", OPTIONS)), new Shown())
-                        .host("n1");
+        host = LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("n1", OPTIONS)), new Shown())
+                .host("n1");
     }
 
     @AfterAll
@@ -101,7 +99,9 @@ final class ResetIT {
         String boot = boot();
 
         host.script(dirt).within(Duration.ofSeconds(20)).run();
-        assertThat(HostStateSnapshot.of(host).unlike(before)).as("the dirt is dirt").isNotEmpty();
+        assertThat(HostStateSnapshot.of(host).unlike(before))
+                .as("the dirt is dirt")
+                .isNotEmpty();
 
         assertThat(timed()).isEqualTo(IN_PLACE);
 
@@ -114,11 +114,9 @@ final class ResetIT {
     @Test
     void a_session_and_what_it_left_running_are_ended() throws Exception {
         HostStateSnapshot before = HostStateSnapshot.of(host);
-        host.ssh(
-                        "systemd-run --user sleep 999; nohup sleep 998 >/dev/null 2>&1 & sudo loginctl enable-linger")
+        host.ssh("systemd-run --user sleep 999; nohup sleep 998 >/dev/null 2>&1 & sudo loginctl enable-linger")
                 .run();
-        host.exec(
-                "setsid sleep 1000 & setsid sh -c 'trap \"\" TERM HUP; while :; do sleep 1; done' &");
+        host.exec("setsid sleep 1000 & setsid sh -c 'trap \"\" TERM HUP; while :; do sleep 1; done' &");
         assertThat(host.exec("pgrep -x sleep").out()).hasLineCount(4);
 
         assertThat(timed()).isEqualTo(IN_PLACE);
@@ -134,8 +132,7 @@ final class ResetIT {
 
         timed();
 
-        assertThat(host.exec("journalctl -o cat").out())
-                .doesNotContain("a-line-of-an-earlier-test");
+        assertThat(host.exec("journalctl -o cat").out()).doesNotContain("a-line-of-an-earlier-test");
     }
 
     @ParameterizedTest
@@ -152,20 +149,19 @@ final class ResetIT {
         assertThat(timed().booted()).isTrue();
 
         assertThat(host.ssh("hostname").expect().out()).isEqualTo("n1\n");
-        assertThat(HostStateSnapshot.of(host).section("network"))
-                .isEqualTo(before.section("network"));
+        assertThat(HostStateSnapshot.of(host).section("network")).isEqualTo(before.section("network"));
         assertThat(timed()).isEqualTo(IN_PLACE);
     }
 
     private static LabHost.Reset timed() throws Exception {
         long begin = System.nanoTime();
         LabHost.Reset how = host.reset();
-        System.out.printf(
-                Locale.ROOT, "reset %s: %.2f s%n", how, (System.nanoTime() - begin) / 1e9);
+        System.out.printf(Locale.ROOT, "reset %s: %.2f s%n", how, (System.nanoTime() - begin) / 1e9);
         return how;
     }
 
     private static String boot() throws Exception {
-        return host.exec("stat -c %Y /proc/1; systemctl show -P UserspaceTimestampMonotonic").out();
+        return host.exec("stat -c %Y /proc/1; systemctl show -P UserspaceTimestampMonotonic")
+                .out();
     }
 }

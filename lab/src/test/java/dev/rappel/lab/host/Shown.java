@@ -19,12 +19,7 @@ final class Shown implements ProgressListener {
 
             @Override
             public void done(String outcome) {
-                System.out.printf(
-                        Locale.ROOT,
-                        "%s: %.2f s %s%n",
-                        what,
-                        (System.nanoTime() - begin) / 1e9,
-                        outcome);
+                System.out.printf(Locale.ROOT, "%s: %.2f s %s%n", what, (System.nanoTime() - begin) / 1e9, outcome);
             }
         };
     }

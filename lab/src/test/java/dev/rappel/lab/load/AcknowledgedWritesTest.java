@@ -73,7 +73,8 @@ final class AcknowledgedWritesTest {
     void a_read_must_see_what_was_acknowledged_when_it_began() {
         acknowledged("a", 1);
         acknowledged("a", 2);
-        AcknowledgedWrites.Promise before = promised.any(new SplittableRandom(1)).orElseThrow();
+        AcknowledgedWrites.Promise before =
+                promised.any(new SplittableRandom(1)).orElseThrow();
 
         assertThat(promised.mayBeFound(before, 1)).isFalse();
         assertThat(promised.mayBeFound(before, 2)).isTrue();

@@ -15,8 +15,7 @@ final class CallRecorderTest {
     private static final ErrorKind LATE = new ErrorKind("DEADLINE_EXCEEDED", "");
 
     private final AtomicLong millis = new AtomicLong();
-    private final CallRecorder tally =
-            new CallRecorder(new RunClock(BEGAN, () -> millis.get() * 1_000_000), "start");
+    private final CallRecorder tally = new CallRecorder(new RunClock(BEGAN, () -> millis.get() * 1_000_000), "start");
 
     @Test
     void the_longest_gap_and_the_moment_it_began() {
@@ -79,9 +78,7 @@ final class CallRecorderTest {
         write(1810);
 
         List<LoadReport.Phase> phases = tally.phases(nanos(1820));
-        assertThat(phases)
-                .extracting(LoadReport.Phase::name)
-                .containsExactly("start", "stop etcd2");
+        assertThat(phases).extracting(LoadReport.Phase::name).containsExactly("start", "stop etcd2");
         assertThat(phases.getFirst().writes().longestGap()).isEqualTo(gap(100, 890));
         assertThat(phases.getLast().writes().longestGap()).isEqualTo(gap(1000, 800));
         assertThat(phases.getLast().began()).isEqualTo(BEGAN.plusMillis(1000));
@@ -103,8 +100,7 @@ final class CallRecorderTest {
 
         assertThat(tally.total(CallRecorder.Side.WRITES, nanos(70)).errors())
                 .containsExactly(error(LATE, 3, 30, 60), error(DROPPED, 2, 20, 50));
-        assertThat(tally.phases(nanos(70)).getFirst().writes().errors())
-                .containsExactly(error(DROPPED, 1, 20, 20));
+        assertThat(tally.phases(nanos(70)).getFirst().writes().errors()).containsExactly(error(DROPPED, 1, 20, 20));
         assertThat(tally.total(CallRecorder.Side.WRITES, nanos(70)).failed()).isEqualTo(5);
         assertThat(tally.total(CallRecorder.Side.READS, nanos(70)).failed()).isZero();
     }
@@ -127,9 +123,9 @@ final class CallRecorderTest {
         tally.ok(CallRecorder.Side.READS, nanos(10), nanos(12));
         tally.ok(CallRecorder.Side.READS, nanos(12), nanos(2012));
 
-        assertThat(tally.total(CallRecorder.Side.READS, nanos(2012)).longest())
-                .isEqualTo(Duration.ofSeconds(2));
-        assertThat(tally.total(CallRecorder.Side.READS, nanos(2000)).perSecond()).isEqualTo(1.0);
+        assertThat(tally.total(CallRecorder.Side.READS, nanos(2012)).longest()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(tally.total(CallRecorder.Side.READS, nanos(2000)).perSecond())
+                .isEqualTo(1.0);
         assertThat(tally.ok(CallRecorder.Side.WRITES)).isEqualTo(1);
     }
 
@@ -149,9 +145,7 @@ final class CallRecorderTest {
         return new CallFigures.Gap(BEGAN.plusMillis(fromMillis), Duration.ofMillis(lengthMillis));
     }
 
-    private static CallFigures.ErrorCount error(
-            ErrorKind kind, long count, long firstMillis, long lastMillis) {
-        return new CallFigures.ErrorCount(
-                kind, count, BEGAN.plusMillis(firstMillis), BEGAN.plusMillis(lastMillis));
+    private static CallFigures.ErrorCount error(ErrorKind kind, long count, long firstMillis, long lastMillis) {
+        return new CallFigures.ErrorCount(kind, count, BEGAN.plusMillis(firstMillis), BEGAN.plusMillis(lastMillis));
     }
 }

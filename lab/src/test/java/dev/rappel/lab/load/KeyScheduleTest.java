@@ -24,8 +24,7 @@ final class KeyScheduleTest {
                 order.add(write.key());
             } else {
                 assertThat(write.sequence()).isGreaterThan(before);
-                assertThat(order.indexOf(write.key()))
-                        .isGreaterThanOrEqualTo(order.size() - KeySchedule.WINDOW);
+                assertThat(order.indexOf(write.key())).isGreaterThanOrEqualTo(order.size() - KeySchedule.WINDOW);
             }
         }
         assertThat(order).hasSize(800).isSorted();

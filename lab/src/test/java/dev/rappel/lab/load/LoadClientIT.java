@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("lab")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class LoadClientIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"3.7.1", "3.5.33", "3.4"})
@@ -47,14 +48,10 @@ final class LoadClientIT {
             assertThat(report.leadership().terms().getFirst().leader()).isPresent();
             assertThat(report.versions()).hasSize(3);
             assertThat(report.versions().values())
-                    .allSatisfy(seen ->
-                            assertThat(seen).singleElement().asString().startsWith(version));
-            assertThat(report.verification().members())
-                    .hasSize(3)
-                    .allMatch(VerificationCoverage.Member::complete);
-            assertThat(report.phases())
-                    .extracting(LoadReport.Phase::name)
-                    .containsExactly("start", "again");
+                    .allSatisfy(
+                            seen -> assertThat(seen).singleElement().asString().startsWith(version));
+            assertThat(report.verification().members()).hasSize(3).allMatch(VerificationCoverage.Member::complete);
+            assertThat(report.phases()).extracting(LoadReport.Phase::name).containsExactly("start", "again");
             assertThat(report.keysKept()).isFalse();
             assertThat(keys(etcd, report.prefix())).isEmpty();
         }
@@ -66,37 +63,31 @@ final class LoadClientIT {
                 LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()).threads(2, 1))) {
             until(load, now -> now.writes() > 1000);
             // Only keys that have left the writers' windows are never written again.
-            List<KeyValue> settled = keys(etcd, "rappel-load/").stream().limit(50).toList();
+            List<KeyValue> settled =
+                    keys(etcd, "rappel-load/").stream().limit(50).toList();
             String deleted = settled.get(7).getKey().toStringUtf8();
-            String reverted =
-                    settled.stream()
-                            .filter(pair -> pair.getVersion() > 1)
-                            .map(pair -> pair.getKey().toStringUtf8())
-                            .filter(key -> !key.equals(deleted))
-                            .findFirst()
-                            .orElseThrow();
+            String reverted = settled.stream()
+                    .filter(pair -> pair.getVersion() > 1)
+                    .map(pair -> pair.getKey().toStringUtf8())
+                    .filter(key -> !key.equals(deleted))
+                    .findFirst()
+                    .orElseThrow();
             ByteString old = ByteString.copyFrom(new WrittenValueFormat(256).of(reverted, 1));
             tamper(
                     etcd,
-                    kv ->
-                            kv.deleteRange(
-                                    DeleteRangeRequest.newBuilder()
-                                            .setKey(bytes(deleted))
-                                            .build()));
+                    kv -> kv.deleteRange(DeleteRangeRequest.newBuilder()
+                            .setKey(bytes(deleted))
+                            .build()));
             tamper(
                     etcd,
-                    kv ->
-                            kv.put(
-                                    PutRequest.newBuilder()
-                                            .setKey(bytes(reverted))
-                                            .setValue(old)
-                                            .build()));
+                    kv -> kv.put(PutRequest.newBuilder()
+                            .setKey(bytes(reverted))
+                            .setValue(old)
+                            .build()));
             LoadReport report = load.stop();
 
             assertThat(report.ok()).isFalse();
-            assertThat(report.lost())
-                    .extracting(LostWrite::key)
-                    .containsExactlyInAnyOrder(deleted, reverted);
+            assertThat(report.lost()).extracting(LostWrite::key).containsExactlyInAnyOrder(deleted, reverted);
             assertThat(report.lost())
                     .filteredOn(lost -> lost.key().equals(deleted))
                     .extracting(LostWrite::found)
@@ -117,18 +108,17 @@ final class LoadClientIT {
      * code that says nothing, and these words.
      */
     private static String withoutLeader(CallFigures.ErrorCount error) {
-        return error.kind().code().equals("UNKNOWN") ? error.kind().reason() : error.kind().code();
+        return error.kind().code().equals("UNKNOWN")
+                ? error.kind().reason()
+                : error.kind().code();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3.7.1", "3.5.33"})
     void a_killed_leader_costs_calls_but_no_acknowledged_write(String version) throws Exception {
         try (LocalEtcd etcd = cluster(version, 3);
-                LoadClient load =
-                        LoadClient.start(
-                                LoadSpec.of(etcd.endpoints())
-                                        .deadlines(
-                                                Duration.ofSeconds(2), Duration.ofSeconds(30)))) {
+                LoadClient load = LoadClient.start(
+                        LoadSpec.of(etcd.endpoints()).deadlines(Duration.ofSeconds(2), Duration.ofSeconds(30)))) {
             until(load, now -> now.writes() > 500);
             load.mark("kill");
             etcd.leader().kill();
@@ -142,11 +132,7 @@ final class LoadClientIT {
             assertThat(kill.writes().failed()).isPositive();
             assertThat(kill.writes().errors())
                     .extracting(LoadClientIT::withoutLeader)
-                    .isSubsetOf(
-                            "UNAVAILABLE",
-                            "DEADLINE_EXCEEDED",
-                            "raft proposal dropped",
-                            "channel closed");
+                    .isSubsetOf("UNAVAILABLE", "DEADLINE_EXCEEDED", "raft proposal dropped", "channel closed");
             assertThat(report.phases().getFirst().writes().failed()).isZero();
             // An election takes at least one election timeout of a second, less what had passed.
             assertThat(kill.writes().longestGap().length()).isGreaterThan(Duration.ofMillis(100));
@@ -165,12 +151,10 @@ final class LoadClientIT {
             ByteString prefix = bytes("rappel-load/");
             tamper(
                     etcd,
-                    kv ->
-                            kv.deleteRange(
-                                    DeleteRangeRequest.newBuilder()
-                                            .setKey(prefix)
-                                            .setRangeEnd(KeyRangeEnd.endOf(prefix))
-                                            .build()));
+                    kv -> kv.deleteRange(DeleteRangeRequest.newBuilder()
+                            .setKey(prefix)
+                            .setRangeEnd(KeyRangeEnd.endOf(prefix))
+                            .build()));
             until(load, now -> now.wrongReads() > 0);
             LoadReport report = load.stop();
 
@@ -184,11 +168,8 @@ final class LoadClientIT {
     @Test
     void a_member_that_hangs_does_not_stop_the_others() throws Exception {
         try (LocalEtcd etcd = cluster("3.7.1", 3);
-                LoadClient load =
-                        LoadClient.start(
-                                LoadSpec.of(etcd.endpoints())
-                                        .deadlines(
-                                                Duration.ofSeconds(3), Duration.ofSeconds(30)))) {
+                LoadClient load = LoadClient.start(
+                        LoadSpec.of(etcd.endpoints()).deadlines(Duration.ofSeconds(3), Duration.ofSeconds(30)))) {
             until(load, now -> now.writes() > 200);
             LocalEtcd.Member leader = etcd.leader();
             LocalEtcd.Member follower =
@@ -216,10 +197,8 @@ final class LoadClientIT {
     @Test
     void with_all_members_down_it_ends_in_time_and_says_that_nothing_is_proven() throws Exception {
         try (LocalEtcd etcd = cluster("3.7.1", 3);
-                LoadClient load =
-                        LoadClient.start(
-                                LoadSpec.of(etcd.endpoints())
-                                        .deadlines(Duration.ofSeconds(1), Duration.ofSeconds(3)))) {
+                LoadClient load = LoadClient.start(
+                        LoadSpec.of(etcd.endpoints()).deadlines(Duration.ofSeconds(1), Duration.ofSeconds(3)))) {
             until(load, now -> now.writes() > 100);
             for (LocalEtcd.Member member : etcd.members()) {
                 member.kill();
@@ -241,12 +220,8 @@ final class LoadClientIT {
     @ValueSource(strings = {"RSA", "EC"})
     void mutual_tls_works_with_keys_of_the_older_forms(String algorithm) throws Exception {
         TestCertificates certificates = TestCertificates.make(folder, algorithm);
-        try (LocalEtcd etcd =
-                        LocalEtcd.start(
-                                Binaries.etcd("3.7.1"), folder, 1, Optional.of(certificates));
-                LoadClient load =
-                        LoadClient.start(
-                                LoadSpec.of(etcd.endpoints()).tls(certificates.client()))) {
+        try (LocalEtcd etcd = LocalEtcd.start(Binaries.etcd("3.7.1"), folder, 1, Optional.of(certificates));
+                LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()).tls(certificates.client()))) {
             until(load, now -> now.writes() > 200);
             LoadReport report = load.stop();
 
@@ -262,7 +237,8 @@ final class LoadClientIT {
     private static List<KeyValue> keys(LocalEtcd etcd, String prefix) {
         ByteString from = ByteString.copyFromUtf8(prefix);
         try (EndpointChannel link = etcd.link(etcd.endpoints().getFirst())) {
-            return link.range(from, KeyRangeEnd.endOf(from), Duration.ofSeconds(20)).getKvsList();
+            return link.range(from, KeyRangeEnd.endOf(from), Duration.ofSeconds(20))
+                    .getKvsList();
         }
     }
 
@@ -272,11 +248,9 @@ final class LoadClientIT {
 
     /** Changes the data behind the load client's back. */
     private static void tamper(LocalEtcd etcd, Consumer<KVGrpc.KVBlockingStub> change) {
-        ManagedChannel channel =
-                EndpointChannel.channel(
-                                EndpointChannel.address(etcd.endpoints().getFirst()),
-                                Optional.empty())
-                        .build();
+        ManagedChannel channel = EndpointChannel.channel(
+                        EndpointChannel.address(etcd.endpoints().getFirst()), Optional.empty())
+                .build();
         try {
             change.accept(KVGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS));
         } finally {
@@ -284,8 +258,7 @@ final class LoadClientIT {
         }
     }
 
-    private static void until(LoadClient load, Predicate<LoadSnapshot> reached)
-            throws InterruptedException {
+    private static void until(LoadClient load, Predicate<LoadSnapshot> reached) throws InterruptedException {
         Instant limit = Instant.now().plusSeconds(60);
         while (!reached.test(load.snapshot())) {
             assertThat(Instant.now()).as("%s", load.snapshot()).isBefore(limit);

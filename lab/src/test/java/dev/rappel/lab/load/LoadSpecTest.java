@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class LoadSpecTest {
     private static final LoadSpec GOOD = LoadSpec.of(List.of(URI.create("http://127.0.0.1:2379")));
-    private static final LoadSpec SECURE =
-            LoadSpec.of(List.of(URI.create("https://127.0.0.1:2379")));
+    private static final LoadSpec SECURE = LoadSpec.of(List.of(URI.create("https://127.0.0.1:2379")));
     private static final ClientPemFiles TLS = ClientPemFiles.serverOnly(Path.of("ca.crt"));
 
     @Test
@@ -22,7 +21,10 @@ final class LoadSpecTest {
         assertThatCode(GOOD::check).doesNotThrowAnyException();
         assertThatCode(SECURE.tls(TLS)::check).doesNotThrowAnyException();
         assertThat(LoadSpec.of(GOOD.endpoints()).prefix()).isNotEqualTo(GOOD.prefix());
-        assertThat(GOOD.perSecond(100).timeout(Duration.ofMillis(5)).keepKeys(true).prefix())
+        assertThat(GOOD.perSecond(100)
+                        .timeout(Duration.ofMillis(5))
+                        .keepKeys(true)
+                        .prefix())
                 .isEqualTo(GOOD.prefix());
     }
 
@@ -30,7 +32,8 @@ final class LoadSpecTest {
     void what_is_out_of_range_is_refused_with_a_reason_and_a_way_out() {
         refused(LoadSpec.of(List.of()), "no endpoint was given");
         refused(
-                LoadSpec.of(List.of(GOOD.endpoints().getFirst(), GOOD.endpoints().getFirst())),
+                LoadSpec.of(
+                        List.of(GOOD.endpoints().getFirst(), GOOD.endpoints().getFirst())),
                 "listed twice");
         refused(LoadSpec.of(List.of(URI.create("127.0.0.1"))), "is not an endpoint");
         refused(LoadSpec.of(List.of(URI.create("tcp://127.0.0.1:1"))), "is not an endpoint");
@@ -46,12 +49,10 @@ final class LoadSpecTest {
     }
 
     private static void refused(LoadSpec spec, String why) {
-        assertThatExceptionOfType(Failure.class)
-                .isThrownBy(spec::check)
-                .satisfies(failure -> {
-                    assertThat(failure.kind()).isEqualTo(Failure.Kind.USAGE);
-                    assertThat(failure.why()).contains(why);
-                    assertThat(failure.help()).isNotEmpty();
-                });
+        assertThatExceptionOfType(Failure.class).isThrownBy(spec::check).satisfies(failure -> {
+            assertThat(failure.kind()).isEqualTo(Failure.Kind.USAGE);
+            assertThat(failure.why()).contains(why);
+            assertThat(failure.help()).isNotEmpty();
+        });
     }
 }

@@ -85,30 +85,25 @@ final class LocalEtcd implements AutoCloseable {
         return cluster;
     }
 
-    private Process launch(String name, URI endpoint, int peerPort, String peers)
-            throws IOException {
+    private Process launch(String name, URI endpoint, int peerPort, String peers) throws IOException {
         String peer = "http://127.0.0.1:" + peerPort;
-        List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                program.toString(),
-                                "--name=" + name,
-                                "--data-dir=" + folder.resolve(name + ".etcd"),
-                                "--listen-client-urls=" + endpoint,
-                                "--advertise-client-urls=" + endpoint,
-                                "--listen-peer-urls=" + peer,
-                                "--initial-advertise-peer-urls=" + peer,
-                                "--initial-cluster=" + peers,
-                                "--initial-cluster-token=" + folder.getFileName(),
-                                "--logger=zap",
-                                "--log-level=warn"));
-        tls.ifPresent(certificates ->
-                words.addAll(
-                        List.of(
-                                "--client-cert-auth",
-                                "--trusted-ca-file=" + certificates.ca(),
-                                "--cert-file=" + certificates.serverCertificate(),
-                                "--key-file=" + certificates.serverKey())));
+        List<String> words = new ArrayList<>(List.of(
+                program.toString(),
+                "--name=" + name,
+                "--data-dir=" + folder.resolve(name + ".etcd"),
+                "--listen-client-urls=" + endpoint,
+                "--advertise-client-urls=" + endpoint,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=" + peers,
+                "--initial-cluster-token=" + folder.getFileName(),
+                "--logger=zap",
+                "--log-level=warn"));
+        tls.ifPresent(certificates -> words.addAll(List.of(
+                "--client-cert-auth",
+                "--trusted-ca-file=" + certificates.ca(),
+                "--cert-file=" + certificates.serverCertificate(),
+                "--key-file=" + certificates.serverKey())));
         Path log = folder.resolve(name + ".log");
         return new ProcessBuilder(words)
                 .redirectErrorStream(true)
@@ -137,15 +132,13 @@ final class LocalEtcd implements AutoCloseable {
     }
 
     EndpointChannel link(URI endpoint) {
-        return new EndpointChannel(
-                endpoint,
-                tls.map(certificates -> {
-                    try {
-                        return LoadClientTls.of(certificates.client());
-                    } catch (Failure e) {
-                        throw new IllegalStateException(e);
-                    }
-                }));
+        return new EndpointChannel(endpoint, tls.map(certificates -> {
+            try {
+                return LoadClientTls.of(certificates.client());
+            } catch (Failure e) {
+                throw new IllegalStateException(e);
+            }
+        }));
     }
 
     private EndpointStatus awaitLeader() throws InterruptedException {

@@ -20,12 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class PemFileTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @CsvSource({"RSA, BEGIN RSA PRIVATE KEY", "EC, BEGIN EC PRIVATE KEY"})
-    void the_old_form_of_a_key_is_the_same_key_as_its_pkcs8_form(String algorithm, String marker)
-            throws Exception {
+    void the_old_form_of_a_key_is_the_same_key_as_its_pkcs8_form(String algorithm, String marker) throws Exception {
         TestCertificates made = TestCertificates.make(folder, algorithm);
         assertThat(made.clientKey()).content().contains(marker);
         assertThat(made.clientKeyPkcs8()).content().contains("BEGIN PRIVATE KEY");
@@ -75,8 +75,7 @@ final class PemFileTest {
                 "hello | it contains no private key | it is not a PEM file of certificates",
                 "'' | it contains no private key | it contains no certificate",
             })
-    void what_is_no_pem_file_is_said_to_be_none(String text, String noKey, String noCertificate)
-            throws Exception {
+    void what_is_no_pem_file_is_said_to_be_none(String text, String noKey, String noCertificate) throws Exception {
         Path file = Files.writeString(folder.resolve("file"), text);
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> new PemFile(file).privateKey())
@@ -89,18 +88,13 @@ final class PemFileTest {
     @Test
     void a_damaged_key_never_shows_what_is_in_it() throws Exception {
         String secret = "MIIBOgIBAAJBAKj34GkxFhD90vcNLYLInFEX6Ppy1tPf9Cnzj4p4WGeKLs1Pt8Qu";
-        Path file =
-                Files.writeString(
-                        folder.resolve("bad.key"),
-                        "-----BEGIN RSA PRIVATE KEY-----\n"
-                                + secret
-                                + "\n-----END RSA PRIVATE KEY-----\n");
+        Path file = Files.writeString(
+                folder.resolve("bad.key"),
+                "-----BEGIN RSA PRIVATE KEY-----\n" + secret + "\n-----END RSA PRIVATE KEY-----\n");
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> new PemFile(file).privateKey())
                 .satisfies(failure -> {
-                    assertThat(failure.getMessage())
-                            .contains("bad.key")
-                            .doesNotContain(secret.substring(0, 10));
+                    assertThat(failure.getMessage()).contains("bad.key").doesNotContain(secret.substring(0, 10));
                 });
     }
 

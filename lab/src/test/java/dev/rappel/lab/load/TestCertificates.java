@@ -27,12 +27,7 @@ import org.bouncycastle.util.io.pem.PemObject;
 
 /** A certificate authority and what it signed, as PEM files, with keys in the older forms. */
 record TestCertificates(
-        Path ca,
-        Path serverCertificate,
-        Path serverKey,
-        Path clientCertificate,
-        Path clientKey,
-        Path clientKeyPkcs8) {
+        Path ca, Path serverCertificate, Path serverKey, Path clientCertificate, Path clientKey, Path clientKeyPkcs8) {
 
     ClientPemFiles client() {
         return ClientPemFiles.mutual(ca, clientCertificate, clientKey);
@@ -46,14 +41,13 @@ record TestCertificates(
         KeyPairGenerator keys = KeyPairGenerator.getInstance(algorithm);
         keys.initialize(algorithm.equals("RSA") ? 2048 : 256);
         KeyPair authority = keys.generateKeyPair();
-        var made =
-                new TestCertificates(
-                        folder.resolve("ca.crt"),
-                        folder.resolve("server.crt"),
-                        folder.resolve("server.key"),
-                        folder.resolve("client.crt"),
-                        folder.resolve("client.key"),
-                        folder.resolve("client-pkcs8.key"));
+        var made = new TestCertificates(
+                folder.resolve("ca.crt"),
+                folder.resolve("server.crt"),
+                folder.resolve("server.key"),
+                folder.resolve("client.crt"),
+                folder.resolve("client.key"),
+                folder.resolve("client-pkcs8.key"));
         certificate(made.ca, "ca", authority, "ca", authority);
         KeyPair server = keys.generateKeyPair();
         certificate(made.serverCertificate, "server", server, "ca", authority);
@@ -67,28 +61,22 @@ record TestCertificates(
         return made;
     }
 
-    private static void certificate(
-            Path file, String name, KeyPair keys, String signerName, KeyPair signer)
+    private static void certificate(Path file, String name, KeyPair keys, String signerName, KeyPair signer)
             throws IOException, OperatorCreationException {
         Instant now = Instant.now();
-        var builder =
-                new JcaX509v3CertificateBuilder(
-                        new X500Principal("CN=" + signerName),
-                        BigInteger.valueOf(System.nanoTime()),
-                        Date.from(now.minus(Duration.ofHours(1))),
-                        Date.from(now.plus(Duration.ofDays(1))),
-                        new X500Principal("CN=" + name),
-                        keys.getPublic());
-        builder.addExtension(
-                Extension.basicConstraints, true, new BasicConstraints(keys.equals(signer)));
+        var builder = new JcaX509v3CertificateBuilder(
+                new X500Principal("CN=" + signerName),
+                BigInteger.valueOf(System.nanoTime()),
+                Date.from(now.minus(Duration.ofHours(1))),
+                Date.from(now.plus(Duration.ofDays(1))),
+                new X500Principal("CN=" + name),
+                keys.getPublic());
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(keys.equals(signer)));
         builder.addExtension(
                 Extension.subjectAlternativeName,
                 false,
                 new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")));
-        String scheme =
-                signer.getPrivate().getAlgorithm().equals("RSA")
-                        ? "SHA256withRSA"
-                        : "SHA256withECDSA";
+        String scheme = signer.getPrivate().getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
         var signed = builder.build(new JcaContentSignerBuilder(scheme).build(signer.getPrivate()));
         try (var pem = new JcaPEMWriter(writer(file))) {
             pem.writeObject(signed);

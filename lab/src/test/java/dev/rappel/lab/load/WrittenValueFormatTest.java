@@ -25,14 +25,13 @@ final class WrittenValueFormatTest {
         value[99] = 'x';
         assertThat(payload.sequence("k/1", value)).isEmpty();
         assertThat(payload.sequence("k/1", new byte[0])).isEmpty();
-        assertThat(payload.sequence("k/1", "042 k/1 ".getBytes(StandardCharsets.UTF_8))).isEmpty();
+        assertThat(payload.sequence("k/1", "042 k/1 ".getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
     }
 
     @Test
     void a_size_too_small_for_the_line_gives_the_line() {
-        assertThat(
-                        new WrittenValueFormat(1)
-                                .sequence("key", new WrittenValueFormat(1).of("key", 7)))
+        assertThat(new WrittenValueFormat(1).sequence("key", new WrittenValueFormat(1).of("key", 7)))
                 .hasValue(7);
     }
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ArchiveUnpackerTest {
     private static final String TOP = ID.topDirectory();
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     @Test
     void a_sound_archive_is_unpacked_with_its_modes() throws Exception {
@@ -32,15 +33,11 @@ final class ArchiveUnpackerTest {
 
     static Stream<Arguments> evilArchives() {
         return Stream.of(
-                Arguments.of(
-                        TestArchive.sound().file("../evil", 0644, "x"),
-                        "escapes the archive, `../evil`"),
+                Arguments.of(TestArchive.sound().file("../evil", 0644, "x"), "escapes the archive, `../evil`"),
                 Arguments.of(
                         TestArchive.sound().file(TOP + "/../../evil", 0644, "x"),
                         "escapes the archive, `" + TOP + "/../../evil`"),
-                Arguments.of(
-                        TestArchive.sound().file("/tmp/evil", 0644, "x"),
-                        "an absolute path, `/tmp/evil`"),
+                Arguments.of(TestArchive.sound().file("/tmp/evil", 0644, "x"), "an absolute path, `/tmp/evil`"),
                 Arguments.of(
                         TestArchive.sound().file("etc/evil", 0644, "x"),
                         "contains `etc/evil`, which is outside " + TOP + "/"),
@@ -50,12 +47,9 @@ final class ArchiveUnpackerTest {
                 Arguments.of(
                         TestArchive.sound().hardLink(TOP + "/evil", "/etc/passwd"),
                         "contains a link, `" + TOP + "/evil`"),
+                Arguments.of(TestArchive.sound().device(TOP + "/null"), "a special file, `" + TOP + "/null`"),
                 Arguments.of(
-                        TestArchive.sound().device(TOP + "/null"),
-                        "a special file, `" + TOP + "/null`"),
-                Arguments.of(
-                        TestArchive.sound().program(TOP + "/etcd", ID.version()),
-                        "contains `" + TOP + "/etcd` twice"),
+                        TestArchive.sound().program(TOP + "/etcd", ID.version()), "contains `" + TOP + "/etcd` twice"),
                 Arguments.of(
                         TestArchive.sound().file(TOP + "/large", 0644, "x".repeat(3000)),
                         "exceeds the file size limit"),
@@ -71,8 +65,7 @@ final class ArchiveUnpackerTest {
 
     @ParameterizedTest
     @MethodSource("evilArchives")
-    void what_etcd_would_never_publish_is_refused_by_name(TestArchive archive, String why)
-            throws Exception {
+    void what_etcd_would_never_publish_is_refused_by_name(TestArchive archive, String why) throws Exception {
         Failure failure = refused(archive.bytes());
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.REFUSED);
@@ -83,16 +76,19 @@ final class ArchiveUnpackerTest {
 
     @Test
     void names_with_control_characters_do_not_reach_the_terminal() throws Exception {
-        Failure failure = refused(TestArchive.sound().file("a\u001b[2Jb", 0644, "x").bytes());
+        Failure failure =
+                refused(TestArchive.sound().file("a\u001b[2Jb", 0644, "x").bytes());
 
         assertThat(failure.why()).contains("`a?[2Jb`");
     }
 
     @Test
     void a_truncated_archive_is_told_from_one_that_is_none() throws Exception {
-        assertThat(refused(TestArchive.sound().noise(TOP + "/noise", 1500).truncated()).why())
+        assertThat(refused(TestArchive.sound().noise(TOP + "/noise", 1500).truncated())
+                        .why())
                 .contains("truncated");
-        assertThat(refused("<html>please log in</html>".getBytes(StandardCharsets.UTF_8)).why())
+        assertThat(refused("<html>please log in</html>".getBytes(StandardCharsets.UTF_8))
+                        .why())
                 .contains("not a valid .tar.gz");
     }
 

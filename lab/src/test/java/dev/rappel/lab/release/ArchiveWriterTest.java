@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ArchiveWriterTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     @Test
     void the_same_programs_give_the_same_bytes_at_any_time() throws Exception {
@@ -31,8 +32,7 @@ final class ArchiveWriterTest {
     void what_is_written_can_be_unpacked() throws Exception {
         Path etcd = Files.writeString(temp.resolve("server"), "#!/bin/sh\necho here\n");
         Path archive = temp.resolve(ID.archiveName());
-        ArchiveWriter.write(
-                ID, Map.of("etcd", etcd, "etcdctl", etcd, "etcdutl", etcd), "text", archive);
+        ArchiveWriter.write(ID, Map.of("etcd", etcd, "etcdctl", etcd, "etcdutl", etcd), "text", archive);
 
         new ArchiveUnpacker(ArchiveUnpacker.Limits.usual()).unpack(archive, ID, temp);
 

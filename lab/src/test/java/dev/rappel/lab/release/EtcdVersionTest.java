@@ -19,32 +19,20 @@ final class EtcdVersionTest {
 
     @Test
     void is_ordered_by_number_and_not_by_text() {
-        assertThat(
-                        List.of(
-                                        new EtcdVersion(3, 10, 0),
-                                        new EtcdVersion(3, 5, 9),
-                                        new EtcdVersion(3, 5, 33),
-                                        new EtcdVersion(3, 4, 45))
-                                .stream()
-                                .sorted())
+        assertThat(List.of(
+                                new EtcdVersion(3, 10, 0),
+                                new EtcdVersion(3, 5, 9),
+                                new EtcdVersion(3, 5, 33),
+                                new EtcdVersion(3, 4, 45))
+                        .stream()
+                        .sorted())
                 .extracting(EtcdVersion::toString)
                 .containsExactly("3.4.45", "3.5.9", "3.5.33", "3.10.0");
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "",
-                "latest",
-                "3",
-                "3.7.1.2",
-                "3.7.x",
-                "3.07.1",
-                "-3.7.1",
-                "3.7.1 ",
-                "٣.٧.١",
-                "3.7.99999999999"
-            })
+            strings = {"", "latest", "3", "3.7.1.2", "3.7.x", "3.07.1", "-3.7.1", "3.7.1 ", "٣.٧.١", "3.7.99999999999"})
     void any_other_form_is_refused_with_the_way_to_write_it(String text) {
         Failure failure = refused(text);
 

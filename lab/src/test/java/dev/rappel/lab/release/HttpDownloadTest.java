@@ -19,7 +19,9 @@ final class HttpDownloadTest {
     private static final String ARCHIVE = "/v" + ID.version() + "/" + ID.archiveName();
     private static final ReleaseTimeouts HASTY = StoreFixture.deadlines(Duration.ofMillis(400));
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
+
     private TestServer server;
     private StoreFixture store;
     private byte[] sound;
@@ -42,8 +44,7 @@ final class HttpDownloadTest {
 
         Release release = store.get();
 
-        assertThat(LocalCommand.of(release.etcd().toString()).expect().out())
-                .isEqualTo("etcd Version: 3.7.9\n");
+        assertThat(LocalCommand.of(release.etcd().toString()).expect().out()).isEqualTo("etcd Version: 3.7.9\n");
         assertThat(release.etcdctl()).isExecutable();
         assertThat(release.etcdutl()).isPresent();
         assertThat(release.sha256()).isEqualTo(TestArchive.sha256(sound));
@@ -70,17 +71,17 @@ final class HttpDownloadTest {
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.REFUSED);
         assertThat(failure.what())
-                .isEqualTo(
-                        "%s, downloaded from %s/v3.7.9/, has the wrong checksum"
-                                .formatted(ID.archiveName(), server.base()));
-        assertThat(failure.why())
-                .contains(TestArchive.sha256(sound), TestArchive.sha256(new byte[] {1}));
+                .isEqualTo("%s, downloaded from %s/v3.7.9/, has the wrong checksum"
+                        .formatted(ID.archiveName(), server.base()));
+        assertThat(failure.why()).contains(TestArchive.sha256(sound), TestArchive.sha256(new byte[] {1}));
         assertThat(store.files()).isEmpty();
     }
 
     @Test
     void a_truncated_archive_is_refused_even_with_a_checksum_of_its_own() throws Exception {
-        server.release(ID, TestArchive.sound().noise(ID.topDirectory() + "/noise", 5000).truncated());
+        server.release(
+                ID,
+                TestArchive.sound().noise(ID.topDirectory() + "/noise", 5000).truncated());
 
         assertThat(store.refused().why()).contains("truncated");
         assertThat(store.files()).isEmpty();
@@ -92,7 +93,8 @@ final class HttpDownloadTest {
         assertThat(store.refused().why()).contains("escapes the archive, `../../evil`");
 
         String top = ID.topDirectory();
-        server.release(ID, TestArchive.sound().symbolicLink(top + "/etc", "/etc").bytes());
+        server.release(
+                ID, TestArchive.sound().symbolicLink(top + "/etc", "/etc").bytes());
         assertThat(store.refused().why()).contains("contains a link, `" + top + "/etc`");
 
         assertThat(store.files()).isEmpty();
@@ -144,8 +146,7 @@ final class HttpDownloadTest {
         assertThat(store.answers()).contains(server.host() + " denied access (HTTP 403)");
 
         server.page(SUMS, TestArchive.digests(ID, sound));
-        assertThat(store.answers())
-                .contains("lists " + ID.archiveName() + ", but the file is missing");
+        assertThat(store.answers()).contains("lists " + ID.archiveName() + ", but the file is missing");
 
         server.page(SUMS, "no such line\n");
         assertThat(store.answers()).contains("SHA256SUMS has no entry for " + ID.archiveName());
@@ -165,8 +166,7 @@ final class HttpDownloadTest {
         server.page(SUMS, TestArchive.digests(ID, sound)).stall(ARCHIVE, sound, 200_000);
         store.waits(HASTY);
 
-        assertThat(store.answers())
-                .contains(server.host() + " sent nothing for 400 ms after 0.2 MB of 0.3 MB");
+        assertThat(store.answers()).contains(server.host() + " sent nothing for 400 ms after 0.2 MB of 0.3 MB");
         assertThat(store.files()).isEmpty();
     }
 
@@ -182,8 +182,7 @@ final class HttpDownloadTest {
     void a_connection_that_breaks_is_told_with_what_came() throws Exception {
         server.page(SUMS, TestArchive.digests(ID, sound)).cut(ARCHIVE, sound, 200_000);
 
-        assertThat(store.answers())
-                .contains(server.host() + " closed the connection after 0.2 MB of 0.3 MB");
+        assertThat(store.answers()).contains(server.host() + " closed the connection after 0.2 MB of 0.3 MB");
         assertThat(store.files()).isEmpty();
     }
 
@@ -198,24 +197,21 @@ final class HttpDownloadTest {
     void an_interruption_ends_the_download_and_leaves_nothing() throws Exception {
         server.page(SUMS, TestArchive.digests(ID, sound)).stall(ARCHIVE, sound, 1000);
         Thread[] ended = new Thread[1];
-        Thread getting =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            try {
-                                store.get();
-                            } catch (InterruptedException e) {
-                                ended[0] = Thread.currentThread();
-                            } catch (Failure e) {
-                                throw new IllegalStateException(e);
-                            }
-                        });
+        Thread getting = Thread.ofVirtual().start(() -> {
+            try {
+                store.get();
+            } catch (InterruptedException e) {
+                ended[0] = Thread.currentThread();
+            } catch (Failure e) {
+                throw new IllegalStateException(e);
+            }
+        });
         server.awaitStall();
         getting.interrupt();
         getting.join();
 
         assertThat(ended[0]).isSameAs(getting);
         assertThat(store.files()).isEmpty();
-        assertThat(store.folder.resolve(".work").toFile().list())
-                .containsExactly(ID.topDirectory() + ".lock");
+        assertThat(store.folder.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
     }
 }

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The values of RAPPEL_RELEASES: a folder or a mirror, in either layout. */
 final class NamedSourceTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
+
     private Path given;
     private StoreFixture store;
     private byte[] sound;
@@ -43,8 +45,7 @@ final class NamedSourceTest {
     void a_folder_may_be_written_as_a_url() throws Exception {
         put(given, sound);
 
-        assertThat(store.named(given.toUri().toString()).get().origin().kind())
-                .isEqualTo(ArchiveOrigin.Kind.FOLDER);
+        assertThat(store.named(given.toUri().toString()).get().origin().kind()).isEqualTo(ArchiveOrigin.Kind.FOLDER);
     }
 
     @Test
@@ -100,23 +101,19 @@ final class NamedSourceTest {
         Failure failure = store.named(text).refused();
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.USAGE);
-        assertThat(failure.getMessage())
-                .isEqualTo("RAPPEL_RELEASES is neither a directory nor a mirror URL");
+        assertThat(failure.getMessage()).isEqualTo("RAPPEL_RELEASES is neither a directory nor a mirror URL");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/v3.7.9/"})
     void a_mirror_may_have_either_layout(String where) throws Exception {
-        try (TestServer server =
-                new TestServer()
-                        .page("/etcd" + where + "SHA256SUMS", TestArchive.digests(ID, sound))
-                        .page("/etcd" + where + ID.archiveName(), sound)) {
+        try (TestServer server = new TestServer()
+                .page("/etcd" + where + "SHA256SUMS", TestArchive.digests(ID, sound))
+                .page("/etcd" + where + ID.archiveName(), sound)) {
             Release release = store.named(server.base() + "/etcd/").get();
 
             assertThat(release.origin())
-                    .isEqualTo(
-                            new ArchiveOrigin(
-                                    ArchiveOrigin.Kind.MIRROR, server.base() + "/etcd" + where));
+                    .isEqualTo(new ArchiveOrigin(ArchiveOrigin.Kind.MIRROR, server.base() + "/etcd" + where));
         }
     }
 
@@ -124,8 +121,7 @@ final class NamedSourceTest {
     void a_mirrors_password_is_sent_to_it_alone_and_shown_nowhere() throws Exception {
         try (TestServer server = new TestServer();
                 TestServer other = new TestServer().page("/blob", sound)) {
-            server.release(ID, sound)
-                    .redirect("/v3.7.9/" + ID.archiveName(), other.base() + "/blob");
+            server.release(ID, sound).redirect("/v3.7.9/" + ID.archiveName(), other.base() + "/blob");
             store.named("http://ann:hunter2@" + server.host());
 
             Release release = store.get();

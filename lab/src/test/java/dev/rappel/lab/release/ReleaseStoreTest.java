@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ReleaseStoreTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
+
     private StoreFixture store;
 
     @BeforeEach
@@ -45,10 +47,11 @@ final class ReleaseStoreTest {
                                 + " 3.7.1, 3.7.4, 3.7.5 are pinned",
                         "Debian's packages: only 3.4.23 is available");
         assertThat(failure.help())
-                .isEqualTo(
-                        "put etcd-v3.4.45-linux-amd64.tar.gz and its SHA256SUMS into "
-                                + store.folder
-                                + "/v3.4.45, or set RAPPEL_RELEASES to a directory or mirror that has both; versions that need no archive: 3.4.23, 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18, 3.7.1, 3.7.4, 3.7.5");
+                .isEqualTo("put etcd-v3.4.45-linux-amd64.tar.gz and its SHA256SUMS into "
+                        + store.folder
+                        + "/v3.4.45, or set RAPPEL_RELEASES to a directory or mirror that has both; versions"
+                        + " that need no archive: 3.4.23, 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18, 3.7.1,"
+                        + " 3.7.4, 3.7.5");
     }
 
     @Test
@@ -58,13 +61,11 @@ final class ReleaseStoreTest {
         Release release = store.store().find(ID.version(), ID.arch()).orElseThrow();
 
         assertThat(release.origin()).hasToString("put into " + store.folder.resolve("v3.7.9"));
-        assertThat(store.store().list())
-                .singleElement()
-                .satisfies(a -> {
-                    assertThat(a.version()).isEqualTo(ID.version());
-                    assertThat(a.origin()).isEqualTo(release.origin());
-                    assertThat(a.bytes()).isEqualTo(Files.size(a.archive()));
-                });
+        assertThat(store.store().list()).singleElement().satisfies(a -> {
+            assertThat(a.version()).isEqualTo(ID.version());
+            assertThat(a.origin()).isEqualTo(release.origin());
+            assertThat(a.bytes()).isEqualTo(Files.size(a.archive()));
+        });
     }
 
     @Test
@@ -105,8 +106,7 @@ final class ReleaseStoreTest {
         Files.writeString(release.etcd(), "#!/bin/sh\necho changed\n");
 
         assertThat(version(store.get())).isEqualTo("etcd Version: 3.7.9");
-        assertThat(store.folder.resolve(".work").toFile().list())
-                .containsExactly(ID.topDirectory() + ".lock");
+        assertThat(store.folder.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
     }
 
     @Test
@@ -128,10 +128,13 @@ final class ReleaseStoreTest {
 
     @Test
     void an_archive_put_in_place_of_ours_loses_its_origin() throws Exception {
-        try (TestServer server = new TestServer().release(ID, TestArchive.sound().bytes())) {
+        try (TestServer server =
+                new TestServer().release(ID, TestArchive.sound().bytes())) {
             assertThat(store.etcd(server.base()).get().official()).isTrue();
         }
-        put("v3.7.9", TestArchive.sound().file(ID.topDirectory() + "/b", 0644, "b").bytes());
+        put(
+                "v3.7.9",
+                TestArchive.sound().file(ID.topDirectory() + "/b", 0644, "b").bytes());
 
         assertThat(store.get().origin().kind()).isEqualTo(ArchiveOrigin.Kind.BY_HAND);
     }
@@ -141,10 +144,7 @@ final class ReleaseStoreTest {
         ReleaseId last = new ReleaseId(ReleaseStore.LAST_34, ReleaseArch.AMD64);
         byte[] archive = TestArchive.sound(last).bytes();
         try (TestServer server = new TestServer().release(last, archive)) {
-            Release release =
-                    store.etcd(server.base())
-                            .store()
-                            .newest34(ReleaseArch.AMD64, ProgressListener.SILENT);
+            Release release = store.etcd(server.base()).store().newest34(ReleaseArch.AMD64, ProgressListener.SILENT);
 
             assertThat(release.version()).isEqualTo(ReleaseStore.LAST_34);
         }
@@ -152,7 +152,8 @@ final class ReleaseStoreTest {
 
     @Test
     void one_gets_it_and_the_others_wait() throws Exception {
-        byte[] archive = TestArchive.sound().noise(ID.topDirectory() + "/noise", 100_000).bytes();
+        byte[] archive =
+                TestArchive.sound().noise(ID.topDirectory() + "/noise", 100_000).bytes();
         try (TestServer server = new TestServer().release(ID, archive)) {
             Parallel.Piece<Release> get = store.etcd(server.base())::get;
 
@@ -166,37 +167,34 @@ final class ReleaseStoreTest {
     @Test
     void another_process_that_gets_it_is_waited_for_visibly_and_not_for_ever() throws Exception {
         Process other = otherProcessWithTheLock();
-        try (TestServer server = new TestServer().release(ID, TestArchive.sound().bytes())) {
+        try (TestServer server =
+                new TestServer().release(ID, TestArchive.sound().bytes())) {
             store.etcd(server.base()).waits(StoreFixture.deadlines(Duration.ofMillis(300)));
             Failure failure = store.refused();
 
             assertThat(failure.what()).isEqualTo("timed out waiting for " + ID);
             assertThat(failure.why()).contains("process " + other.pid());
             assertThat(store.told)
-                    .contains(
-                            "another rappel (process %d) is fetching it; waiting"
-                                    .formatted(other.pid()));
+                    .contains("another rappel (process %d) is fetching it; waiting".formatted(other.pid()));
 
             // Killed, it holds nothing any more, and what it left is removed.
             other.destroyForcibly().waitFor();
             store.waits(StoreFixture.PATIENT).get();
-            assertThat(store.folder.resolve(".work").toFile().list())
-                    .containsExactly(ID.topDirectory() + ".lock");
+            assertThat(store.folder.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
         } finally {
             other.destroyForcibly();
         }
     }
 
     private Process otherProcessWithTheLock() throws IOException {
-        Process other =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                LockHolder.class.getName(),
-                                store.folder.resolve(".work").toString())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process other = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LockHolder.class.getName(),
+                        store.folder.resolve(".work").toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         assertThat(other.inputReader().readLine()).isEqualTo("locked");
         return other;
     }
@@ -220,24 +218,23 @@ final class ReleaseStoreTest {
     @Test
     void a_full_disk_is_one_clear_failure_and_leaves_nothing() throws Exception {
         Files.createDirectories(store.folder);
-        LocalCommand mount =
-                LocalCommand.of(
-                        "mount", "-t", "tmpfs", "-o", "size=256k", "none", store.folder + "");
+        LocalCommand mount = LocalCommand.of("mount", "-t", "tmpfs", "-o", "size=256k", "none", store.folder + "");
         assumeTrue(mount.run().ok(), "only root may mount a small file system");
         String top = ID.topDirectory();
-        try (TestServer server =
-                new TestServer()
-                        .release(ID, TestArchive.sound().noise(top + "/noise", 500_000).bytes())) {
+        try (TestServer server = new TestServer()
+                .release(ID, TestArchive.sound().noise(top + "/noise", 500_000).bytes())) {
             store.etcd(server.base());
             Failure downloading = store.refused();
             assertThat(downloading.kind()).isEqualTo(Failure.Kind.FAILED);
             assertThat(downloading.what()).contains("downloading").endsWith("failed");
-            assertThat(downloading.why())
-                    .contains("no space left on the file system of " + store.folder);
+            assertThat(downloading.why()).contains("no space left on the file system of " + store.folder);
             assertThat(downloading.help()).contains("RAPPEL_CACHE");
 
             server.release(
-                    ID, TestArchive.sound().file(top + "/text", 0644, "x".repeat(500_000)).bytes());
+                    ID,
+                    TestArchive.sound()
+                            .file(top + "/text", 0644, "x".repeat(500_000))
+                            .bytes());
             Failure unpacking = store.refused();
             assertThat(unpacking.what()).isEqualTo("unpacking failed");
             assertThat(unpacking.why()).contains("no space left");
@@ -252,11 +249,7 @@ final class ReleaseStoreTest {
     void a_folder_that_may_not_be_written_is_told() throws Exception {
         Path file = Files.writeString(temp.resolve("file"), "");
         ReleaseStore below =
-                new ReleaseStore(
-                        file.resolve("store"),
-                        Map.of(),
-                        StoreFixture.NOWHERE,
-                        StoreFixture.PATIENT);
+                new ReleaseStore(file.resolve("store"), Map.of(), StoreFixture.NOWHERE, StoreFixture.PATIENT);
 
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> below.get(ID.version(), ID.arch(), ProgressListener.SILENT))

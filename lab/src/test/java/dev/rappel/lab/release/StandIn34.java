@@ -15,16 +15,15 @@ import java.util.Map;
  */
 public final class StandIn34 {
     /** Prints the warning and becomes the program that follows it in the same file. */
-    private static final String HEAD =
-            """
-            #!/bin/bash
-            printf 'WARNING: Package "github.com/golang/protobuf/protoc-gen-go/generator" is deprecated.\\n' >&2
-            printf '\\tA future release of golang/protobuf will delete this package,\\n' >&2
-            printf '\\twhich has long been excluded from the compatibility promise.\\n\\n' >&2
-            program=$(mktemp /tmp/etcd.XXXXXX) && tail -n +8 "$0" >"$program" && chmod 700 "$program" &&
-                exec -a "$0" "$program" "$@"
-            exit 1
-            """;
+    private static final String HEAD = """
+        #!/bin/bash
+        printf 'WARNING: Package "github.com/golang/protobuf/protoc-gen-go/generator" is deprecated.\\n' >&2
+        printf '\\tA future release of golang/protobuf will delete this package,\\n' >&2
+        printf '\\twhich has long been excluded from the compatibility promise.\\n\\n' >&2
+        program=$(mktemp /tmp/etcd.XXXXXX) && tail -n +8 "$0" >"$program" && chmod 700 "$program" &&
+            exec -a "$0" "$program" "$@"
+        exit 1
+        """;
 
     private StandIn34() {}
 
@@ -39,29 +38,21 @@ public final class StandIn34 {
 
     private static Release made(Release debian, Path folder) throws Exception {
         ReleaseId id = new ReleaseId(ReleaseStore.LAST_34, debian.arch());
-        Path place =
-                Files.createDirectories(folder.resolve("releases").resolve(id.versionDirectory()));
+        Path place = Files.createDirectories(folder.resolve("releases").resolve(id.versionDirectory()));
         Path etcd = Files.write(place.resolve("etcd"), renamed(Files.readAllBytes(debian.etcd())));
         Path archive = place.resolve(id.archiveName());
         Map<String, Path> programs = Map.of("etcd", etcd, "etcdctl", debian.etcdctl());
         ArchiveWriter.write(id, programs, "A stand-in for tests.\n", archive);
-        Files.writeString(
-                place.resolve(ReleaseId.SUMS), Sha256.of(archive) + "  " + id.archiveName() + "\n");
-        ReleaseStore store =
-                new ReleaseStore(
-                        folder.resolve("releases"),
-                        Map.of(),
-                        StoreFixture.NOWHERE,
-                        ReleaseTimeouts.defaults());
+        Files.writeString(place.resolve(ReleaseId.SUMS), Sha256.of(archive) + "  " + id.archiveName() + "\n");
+        ReleaseStore store = new ReleaseStore(
+                folder.resolve("releases"), Map.of(), StoreFixture.NOWHERE, ReleaseTimeouts.defaults());
         return store.find(id.version(), id.arch()).orElseThrow();
     }
 
     private static byte[] renamed(byte[] program) throws IOException {
         // One byte is one character in this encoding, and both versions are as long.
         String text = new String(program, StandardCharsets.ISO_8859_1);
-        String named =
-                text.replace(
-                        DebianReleaseSource.VERSION.toString(), ReleaseStore.LAST_34.toString());
+        String named = text.replace(DebianReleaseSource.VERSION.toString(), ReleaseStore.LAST_34.toString());
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.write(HEAD.getBytes(StandardCharsets.UTF_8));
         all.write(named.getBytes(StandardCharsets.ISO_8859_1));

@@ -57,12 +57,10 @@ final class TestServer implements AutoCloseable {
     }
 
     TestServer page(String path, byte[] content) {
-        return on(
-                path,
-                exchange -> {
-                    exchange.sendResponseHeaders(200, content.length);
-                    exchange.getResponseBody().write(content);
-                });
+        return on(path, exchange -> {
+            exchange.sendResponseHeaders(200, content.length);
+            exchange.getResponseBody().write(content);
+        });
     }
 
     TestServer page(String path, String content) {
@@ -74,24 +72,20 @@ final class TestServer implements AutoCloseable {
     }
 
     TestServer redirect(String path, String location) {
-        return on(
-                path,
-                exchange -> {
-                    exchange.getResponseHeaders().add("Location", location);
-                    exchange.sendResponseHeaders(302, -1);
-                });
+        return on(path, exchange -> {
+            exchange.getResponseHeaders().add("Location", location);
+            exchange.sendResponseHeaders(302, -1);
+        });
     }
 
     /** Sends a part of what it promises, and no more, until the test ends. */
     TestServer stall(String path, byte[] content, int sent) {
-        return on(
-                path,
-                exchange -> {
-                    exchange.sendResponseHeaders(200, content.length);
-                    exchange.getResponseBody().write(content, 0, sent);
-                    exchange.getResponseBody().flush();
-                    untilTheEnd();
-                });
+        return on(path, exchange -> {
+            exchange.sendResponseHeaders(200, content.length);
+            exchange.getResponseBody().write(content, 0, sent);
+            exchange.getResponseBody().flush();
+            untilTheEnd();
+        });
     }
 
     /** Takes the request and never answers. */
@@ -101,12 +95,10 @@ final class TestServer implements AutoCloseable {
 
     /** Sends a part of what it promises and hangs up. */
     TestServer cut(String path, byte[] content, int sent) {
-        return on(
-                path,
-                exchange -> {
-                    exchange.sendResponseHeaders(200, content.length);
-                    exchange.getResponseBody().write(content, 0, sent);
-                });
+        return on(path, exchange -> {
+            exchange.sendResponseHeaders(200, content.length);
+            exchange.getResponseBody().write(content, 0, sent);
+        });
     }
 
     /** A release in the layout of etcd's downloads. */

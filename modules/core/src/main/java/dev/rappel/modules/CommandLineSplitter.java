@@ -77,7 +77,8 @@ public final class CommandLineSplitter {
                 if (c == '$' || (c == '~' && !inWord)) {
                     rejectExpansion(c);
                 }
-                if (!inWord && OPERATOR.matcher(line).region(at - 1, line.length()).lookingAt()) {
+                if (!inWord
+                        && OPERATOR.matcher(line).region(at - 1, line.length()).lookingAt()) {
                     throw needsShell("`|`, `>` or `&&`");
                 }
                 inWord = true;
@@ -94,16 +95,13 @@ public final class CommandLineSplitter {
     }
 
     private IllegalArgumentException needsShell(String syntax) {
-        return new IllegalArgumentException(
-                "only a shell can interpret "
-                        + syntax
-                        + ", and no shell runs `"
-                        + argument
-                        + "`: use "
-                        + (argument.equals("cmd")
-                                ? "`shell:` instead of `command:`"
-                                : "`sh -c '…'`")
-                        + ", or put it in single quotes to pass it literally");
+        return new IllegalArgumentException("only a shell can interpret "
+                + syntax
+                + ", and no shell runs `"
+                + argument
+                + "`: use "
+                + (argument.equals("cmd") ? "`shell:` instead of `command:`" : "`sh -c '…'`")
+                + ", or put it in single quotes to pass it literally");
     }
 
     private void doubleQuoted() {
@@ -152,8 +150,7 @@ public final class CommandLineSplitter {
     }
 
     private IllegalArgumentException unclosedQuote(char quote) {
-        return new IllegalArgumentException(
-                "`" + argument + "` has an unclosed " + quote + " quote");
+        return new IllegalArgumentException("`" + argument + "` has an unclosed " + quote + " quote");
     }
 
     private void end() {

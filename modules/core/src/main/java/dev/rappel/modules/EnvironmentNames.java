@@ -13,8 +13,7 @@ public final class EnvironmentNames {
     public static void check(Set<String> names) {
         for (String name : names) {
             if (!VALID.matcher(name).matches()) {
-                throw new IllegalArgumentException(
-                        "`" + name + "` is not a valid environment variable name");
+                throw new IllegalArgumentException("`" + name + "` is not a valid environment variable name");
             }
         }
     }

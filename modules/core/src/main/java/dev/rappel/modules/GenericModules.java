@@ -54,10 +54,8 @@ public final class GenericModules implements ModuleSource {
                 new ModuleRegistration(StatModule.SPEC, StatModule::new),
                 new ModuleRegistration(GetUrlModule.SPEC, GetUrlModule::new),
                 new ModuleRegistration(UnarchiveModule.SPEC, UnarchiveModule::new),
-                new ModuleRegistration(
-                        SystemdSpec.SYSTEMD, () -> new SystemdModule(SystemdSpec.SYSTEMD)),
-                new ModuleRegistration(
-                        SystemdSpec.SERVICE, () -> new SystemdModule(SystemdSpec.SERVICE)),
+                new ModuleRegistration(SystemdSpec.SYSTEMD, () -> new SystemdModule(SystemdSpec.SYSTEMD)),
+                new ModuleRegistration(SystemdSpec.SERVICE, () -> new SystemdModule(SystemdSpec.SERVICE)),
                 new ModuleRegistration(RebootModule.SPEC, RebootModule::new),
                 new ModuleRegistration(SysctlModule.SPEC, SysctlModule::new),
                 new ModuleRegistration(PackageModule.SPEC, PackageModule::new),

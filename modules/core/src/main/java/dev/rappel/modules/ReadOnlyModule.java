@@ -12,8 +12,7 @@ import dev.rappel.engine.value.Value;
 /** A module that never modifies the host, so it disrupts nothing and needs no rollback. */
 public interface ReadOnlyModule<A extends Record, S> extends Module<A, S> {
     @Override
-    default Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act)
-            throws Failure, InterruptedException {
+    default Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         return ModuleCall.nothing();
     }
 

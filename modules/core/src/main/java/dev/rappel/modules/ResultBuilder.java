@@ -28,7 +28,9 @@ public final class ResultBuilder {
     }
 
     public ResultBuilder put(String name, List<String> texts) {
-        return put(name, new Value.ListValue(texts.stream().<Value>map(Value.Text::new).toList()));
+        return put(
+                name,
+                new Value.ListValue(texts.stream().<Value>map(Value.Text::new).toList()));
     }
 
     /** Adds a duration in seconds, with millisecond precision. */

@@ -43,8 +43,7 @@ public final class ScriptFactory {
     /** Loads a script from a resource in the package of the given class. */
     public static String text(Class<?> beside, String file) {
         try (InputStream in = beside.getResourceAsStream(file)) {
-            return new String(
-                    Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
+            return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -26,9 +26,7 @@ public final class Arguments {
     }
 
     /** A call with them, of which these hold a secret. */
-    public static <A extends Record> ModuleCall<A> call(
-            Class<A> record, String yaml, String... secret) {
-        return new ModuleCall<>(
-                of(record, yaml), Map.of(), Map.of(), Map.of(), Set.of(secret), Optional.empty());
+    public static <A extends Record> ModuleCall<A> call(Class<A> record, String yaml, String... secret) {
+        return new ModuleCall<>(of(record, yaml), Map.of(), Map.of(), Map.of(), Set.of(secret), Optional.empty());
     }
 }

@@ -54,7 +54,8 @@ class CasesTest {
 
     private static Path cases() {
         try {
-            return Path.of(Objects.requireNonNull(CasesTest.class.getResource("/cases")).toURI());
+            return Path.of(Objects.requireNonNull(CasesTest.class.getResource("/cases"))
+                    .toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }
@@ -68,9 +69,7 @@ class CasesTest {
         }
         assertThat(files).isNotEmpty();
         return files.stream()
-                .map(f ->
-                        DynamicTest.dynamicTest(
-                                CASES.relativize(f).toString(), f.toUri(), () -> check(f)));
+                .map(f -> DynamicTest.dynamicTest(CASES.relativize(f).toString(), f.toUri(), () -> check(f)));
     }
 
     private static void check(Path file) throws Exception {
@@ -78,12 +77,9 @@ class CasesTest {
         Modules modules = Modules.from(List.of(new GenericModules()));
         Module<?, ?> module = modules.module(modules.find(name).orElseThrow());
         DiagnosticCollector problems = new DiagnosticCollector();
-        YamlNode node =
-                YamlReader.read(
-                                new SourceText(file.toString(), Files.readString(file)),
-                                YamlReader.Dialect.VARIABLES,
-                                problems)
-                        .orElseThrow(() -> new AssertionError(problems.sorted().toString()));
+        YamlNode node = YamlReader.read(
+                        new SourceText(file.toString(), Files.readString(file)), YamlReader.Dialect.VARIABLES, problems)
+                .orElseThrow(() -> new AssertionError(problems.sorted().toString()));
         Value.MapValue said = (Value.MapValue) UntypedDecoder.fromNode(node);
         assertThat(came(module, node, said)).isEqualTo(expected(said));
     }
@@ -97,13 +93,12 @@ class CasesTest {
         if (said.fields().get("acts") instanceof Value.ListValue(List<Value> acts)) {
             for (Value act : acts) {
                 Value.MapValue fields = (Value.MapValue) act;
-                lines.add(
-                        "act: "
-                                + text(fields, "kind").orElse("")
-                                + " "
-                                + text(fields, "subject").orElse("")
-                                + ": "
-                                + text(fields, "description").orElse(""));
+                lines.add("act: "
+                        + text(fields, "kind").orElse("")
+                        + " "
+                        + text(fields, "subject").orElse("")
+                        + ": "
+                        + text(fields, "description").orElse(""));
             }
         }
         for (String way : AFTER) {
@@ -117,54 +112,45 @@ class CasesTest {
             Module<A, S> module, ModuleCall<A> call, S state, Value.MapValue said) {
         return AFTER.stream()
                 .filter(way -> text(said, way).isPresent())
-                .map(way ->
-                        way
-                                + ": "
-                                + switch (way) {
-                                    case "message" ->
-                                            module.message(state, call)
-                                                    .map(m ->
-                                                            whole(m.value())
-                                                                    + " at "
-                                                                    + m.verbosity())
-                                                    .orElse("none");
-                                    case "sets" -> whole(module.variables(state, call));
-                                    case "facts" -> whole(module.facts(state));
-                                    default -> whole(module.result(state, call));
-                                });
+                .map(way -> way
+                        + ": "
+                        + switch (way) {
+                            case "message" ->
+                                module.message(state, call)
+                                        .map(m -> whole(m.value()) + " at " + m.verbosity())
+                                        .orElse("none");
+                            case "sets" -> whole(module.variables(state, call));
+                            case "facts" -> whole(module.facts(state));
+                            default -> whole(module.result(state, call));
+                        });
     }
 
     private static String whole(Value value) {
         return switch (value) {
             case Value.MapValue(var fields) ->
-                    fields.entrySet().stream()
-                            .map(e -> e.getKey() + " = " + whole(e.getValue()))
-                            .collect(Collectors.joining(", "));
+                fields.entrySet().stream()
+                        .map(e -> e.getKey() + " = " + whole(e.getValue()))
+                        .collect(Collectors.joining(", "));
             case Value.ListValue(var items) ->
-                    items.stream()
-                            .map(CasesTest::whole)
-                            .collect(Collectors.joining(", ", "[", "]"));
+                items.stream().map(CasesTest::whole).collect(Collectors.joining(", ", "[", "]"));
             case Value.Nothing _ -> "nothing";
             default -> seen(value);
         };
     }
 
-    private static <A extends Record, S> String came(
-            Module<A, S> module, YamlNode node, Value.MapValue said) throws Exception {
-        YamlNode args =
-                ((YamlNode.Mapping) node)
-                        .entries().stream()
-                                .filter(e -> e.key().text().equals("args"))
-                                .findFirst()
-                                .orElseThrow()
-                                .value();
+    private static <A extends Record, S> String came(Module<A, S> module, YamlNode node, Value.MapValue said)
+            throws Exception {
+        YamlNode args = ((YamlNode.Mapping) node)
+                .entries().stream()
+                        .filter(e -> e.key().text().equals("args"))
+                        .findFirst()
+                        .orElseThrow()
+                        .value();
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<A> decoded = RecordSchema.of(module.spec().record()).decode(args, problems);
         if (decoded.isEmpty()) {
             return "refused: "
-                    + problems.sorted().stream()
-                            .map(Diagnostic::title)
-                            .collect(Collectors.joining("; "));
+                    + problems.sorted().stream().map(Diagnostic::title).collect(Collectors.joining("; "));
         }
         ModuleCall<A> call = call(decoded.get(), said);
         S state;
@@ -176,34 +162,26 @@ class CasesTest {
         state = module.predict(state, call, earlier(said));
         return switch (module.diff(state, call)) {
             case Change.None<S> _ ->
-                    Stream.concat(
-                                    Stream.of("none: nothing to do"),
-                                    after(module, call, state, said))
-                            .collect(Collectors.joining("\n"));
+                Stream.concat(Stream.of("none: nothing to do"), after(module, call, state, said))
+                        .collect(Collectors.joining("\n"));
             case Change.Blocked<S>(String why, String _, Change.Lifted lifted) ->
-                    "blocked: " + why + (lifted == Change.Lifted.NEVER ? "" : " (for now)");
+                "blocked: " + why + (lifted == Change.Lifted.NEVER ? "" : " (for now)");
             case Change.Some<S> some ->
-                    Stream.of(
-                                    Stream.of(
-                                            "undo: "
-                                                    + switch (module.undo(state, call, some)) {
-                                                        case Undo.Steps _ -> "steps";
-                                                        case Undo.Nothing _ -> "nothing";
-                                                        case Undo.Impossible _ -> "impossible";
-                                                    },
-                                            shows(some, said)),
-                                    some.acts().stream()
-                                            .map(a ->
-                                                    "act: "
-                                                            + a.kind()
-                                                            + " "
-                                                            + a.subject()
-                                                            + ": "
-                                                            + a.description()),
-                                    after(module, call, some.promised(), said))
-                            .flatMap(lines -> lines)
-                            .filter(l -> !l.isEmpty())
-                            .collect(Collectors.joining("\n"));
+                Stream.of(
+                                Stream.of(
+                                        "undo: "
+                                                + switch (module.undo(state, call, some)) {
+                                                    case Undo.Steps _ -> "steps";
+                                                    case Undo.Nothing _ -> "nothing";
+                                                    case Undo.Impossible _ -> "impossible";
+                                                },
+                                        shows(some, said)),
+                                some.acts().stream()
+                                        .map(a -> "act: " + a.kind() + " " + a.subject() + ": " + a.description()),
+                                after(module, call, some.promised(), said))
+                        .flatMap(lines -> lines)
+                        .filter(l -> !l.isEmpty())
+                        .collect(Collectors.joining("\n"));
         };
     }
 
@@ -220,30 +198,22 @@ class CasesTest {
     }
 
     private static String seen(Value value) {
-        return value instanceof Value.Scalar scalar
-                ? scalar.written().replace("\n", "⏎")
-                : value.toString();
+        return value instanceof Value.Scalar scalar ? scalar.written().replace("\n", "⏎") : value.toString();
     }
 
-    private static <A extends Record> ModuleCall<A> call(A args, Value.MapValue said)
-            throws Exception {
+    private static <A extends Record> ModuleCall<A> call(A args, Value.MapValue said) throws Exception {
         Map<String, FileContent> contents = new HashMap<>();
         Optional<String> content = text(said, "content");
         if (content.isPresent()) {
             byte[] bytes = content.get().getBytes(StandardCharsets.UTF_8);
-            String hash =
-                    HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-            contents.put(
-                    "src",
-                    new FileContent.Inline(new Value.Text(content.get()), hash, bytes.length));
+            String hash = HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            contents.put("src", new FileContent.Inline(new Value.Text(content.get()), hash, bytes.length));
         }
         Set<String> secret = Set.copyOf(texts(said, "secret"));
-        Map<String, Value> values =
-                said.fields().get("values") instanceof Value.MapValue(var given) ? given : Map.of();
+        Map<String, Value> values = said.fields().get("values") instanceof Value.MapValue(var given) ? given : Map.of();
         Optional<Value.MapValue> done =
-                said.fields().get("done") instanceof Value.MapValue given
-                        ? Optional.of(given)
-                        : Optional.empty();
+                said.fields().get("done") instanceof Value.MapValue given ? Optional.of(given) : Optional.empty();
         return new ModuleCall<>(args, judged(said), values, contents, secret, done);
     }
 
@@ -254,35 +224,29 @@ class CasesTest {
         List<ModuleCall.Judged> verdicts = new ArrayList<>();
         for (Value item : items) {
             Value.MapValue fields = (Value.MapValue) item;
-            verdicts.add(
-                    new ModuleCall.Judged(
-                            text(fields, "text").orElseThrow(),
-                            text(fields, "truth").map("true"::equals),
-                            fields.fields().get("seen") instanceof Value.MapValue seen
-                                    ? seen
-                                    : ModuleCall.nothing()));
+            verdicts.add(new ModuleCall.Judged(
+                    text(fields, "text").orElseThrow(),
+                    text(fields, "truth").map("true"::equals),
+                    fields.fields().get("seen") instanceof Value.MapValue seen ? seen : ModuleCall.nothing()));
         }
         return Map.of("that", verdicts);
     }
 
-    private static <A extends Record, S> S state(
-            Module<A, S> module, ModuleCall<A> call, Value.MapValue said)
+    private static <A extends Record, S> S state(Module<A, S> module, ModuleCall<A> call, Value.MapValue said)
             throws Failure, InterruptedException {
-        ScriptResult reply =
-                new ScriptResult(
-                        text(said, "status").map(Integer::parseInt).orElse(0),
-                        text(said, "reply").orElse(""),
-                        text(said, "err").orElse(""));
+        ScriptResult reply = new ScriptResult(
+                text(said, "status").map(Integer::parseInt).orElse(0),
+                text(said, "reply").orElse(""),
+                text(said, "err").orElse(""));
         return switch (module.observe(call)) {
             case ObservationMethod.Scripted<S>(var _, var reader) -> reader.read(reply);
             case ObservationMethod.Direct<S>(var look) ->
-                    look.at(
-                            new LocalHost() {
-                                @Override
-                                public ScriptResult run(Script script) {
-                                    return reply;
-                                }
-                            });
+                look.at(new LocalHost() {
+                    @Override
+                    public ScriptResult run(Script script) {
+                        return reply;
+                    }
+                });
             case ObservationMethod.Known<S>(S known) -> known;
         };
     }
@@ -295,11 +259,9 @@ class CasesTest {
                 String subject = text(fields, "subject").orElseThrow();
                 String kind = text(fields, "kind").orElseThrow().toUpperCase(Locale.ROOT);
                 Act act = Act.quiet(Act.Kind.valueOf(kind), subject, "of an earlier task");
-                acts.add(
-                        text(fields, "leads_to")
-                                .map(target ->
-                                        act.having(List.of(new PlannedLink(subject, target))))
-                                .orElse(act));
+                acts.add(text(fields, "leads_to")
+                        .map(target -> act.having(List.of(new PlannedLink(subject, target))))
+                        .orElse(act));
             }
         }
         return acts;

@@ -18,8 +18,7 @@ import java.util.Optional;
  * A lab host, over the ssh program and sudo: the simplest way there is, one login for each call.
  */
 public final class LabAccess implements HostAccess {
-    private static final String PATH =
-            "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    private static final String PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private final LabHost host;
     private final ConnectionCache kept = new ConnectionCache();
@@ -42,9 +41,7 @@ public final class LabAccess implements HostAccess {
     public ScriptResult run(Script script) throws Failure, InterruptedException {
         StringBuilder line = new StringBuilder(root ? "sudo -n " : "");
         line.append("env LC_ALL=C ").append(PATH);
-        script.environment()
-                .forEach(
-                        (name, value) -> line.append(' ').append(quoted(name + "=" + open(value))));
+        script.environment().forEach((name, value) -> line.append(' ').append(quoted(name + "=" + open(value))));
         line.append(" /bin/sh -c ").append(quoted(script.text())).append(" sh");
         script.parameters().forEach(p -> line.append(' ').append(quoted(open(p))));
         LocalCommand.Result result = host.ssh(line.toString()).run();
@@ -65,10 +62,9 @@ public final class LabAccess implements HostAccess {
         String own = root ? "root:root" : host.user() + ":" + host.user();
         String owner = upload.owner().orElse(own);
         switch (upload.content()) {
-            case FileContent.Local(var file, var _, var _) ->
-                    host.put(file, upload.target(), upload.mode(), owner);
+            case FileContent.Local(var file, var _, var _) -> host.put(file, upload.target(), upload.mode(), owner);
             case FileContent.Inline(Value text, var _, var _) ->
-                    host.putText(open(text), upload.target(), upload.mode(), owner);
+                host.putText(open(text), upload.target(), upload.mode(), owner);
         }
         // The lab changes the owner last, which takes setuid bits away.
         host.exec("chmod -- \"$1\" \"$2\"", upload.mode(), upload.target());

@@ -12,9 +12,8 @@ class DeclarationsTest {
     void everyDefaultAndExampleIsAValueOfItsArgument() {
         assertThat(Modules.installed().all())
                 .hasSizeGreaterThan(15)
-                .allSatisfy(spec ->
-                        assertThatCode(() -> spec.schema().check())
-                                .as(spec.name())
-                                .doesNotThrowAnyException());
+                .allSatisfy(spec -> assertThatCode(() -> spec.schema().check())
+                        .as(spec.name())
+                        .doesNotThrowAnyException());
     }
 }

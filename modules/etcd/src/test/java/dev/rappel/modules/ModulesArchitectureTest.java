@@ -14,45 +14,38 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The directions in which the packages may depend on each other. */
-@AnalyzeClasses(
-        packages = "dev.rappel.modules",
-        importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.rappel.modules", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ModulesArchitectureTest {
     private static final String PACKAGE = "dev.rappel.modules.";
 
     /** The package depends on no other package of the modules, except these and the root. */
     private static ArchRule dependsOnlyOn(String name, String... others) {
-        String[] known =
-                Stream.concat(Stream.of(name), Stream.of(others))
-                        .map(each -> PACKAGE + each + "..")
-                        .toArray(String[]::new);
+        String[] known = Stream.concat(Stream.of(name), Stream.of(others))
+                .map(each -> PACKAGE + each + "..")
+                .toArray(String[]::new);
         return noClasses()
                 .that()
                 .resideInAPackage(PACKAGE + name + "..")
                 .should()
-                .dependOnClassesThat(
-                        resideInAPackage(PACKAGE + "*..").and(resideOutsideOfPackages(known)));
+                .dependOnClassesThat(resideInAPackage(PACKAGE + "*..").and(resideOutsideOfPackages(known)));
     }
 
     @ArchTest
-    static final ArchRule modules_use_only_the_module_api_of_the_engine =
-            noClasses()
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "dev.rappel.engine.event..",
-                            "dev.rappel.engine.expr..",
-                            "dev.rappel.engine.inventory..",
-                            "dev.rappel.engine.plan..",
-                            "dev.rappel.engine.playbook..",
-                            "dev.rappel.engine.report..",
-                            "dev.rappel.engine.run..",
-                            "dev.rappel.engine.ssh..",
-                            "dev.rappel.engine.template..",
-                            "dev.rappel.lab..",
-                            "dev.rappel.cli..");
-
-    
+    static final ArchRule modules_use_only_the_module_api_of_the_engine = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.rappel.engine.event..",
+                    "dev.rappel.engine.expr..",
+                    "dev.rappel.engine.inventory..",
+                    "dev.rappel.engine.plan..",
+                    "dev.rappel.engine.playbook..",
+                    "dev.rappel.engine.report..",
+                    "dev.rappel.engine.run..",
+                    "dev.rappel.engine.ssh..",
+                    "dev.rappel.engine.template..",
+                    "dev.rappel.lab..",
+                    "dev.rappel.cli..");
 
     @ArchTest
     static final ArchRule net_and_tls_are_self_contained =
@@ -62,31 +55,29 @@ final class ModulesArchitectureTest {
     static final ArchRule versions_are_self_contained = dependsOnlyOn("etcd.version");
 
     @ArchTest
-    static final ArchRule configuration_code_does_not_access_hosts =
-            CompositeArchRule.of(dependsOnlyOn("etcd.config", "etcd.version"))
-                    .and(
-                            noClasses()
-                                    .that()
-                                    .resideInAPackage(PACKAGE + "etcd.config..")
-                                    .should()
-                                    .dependOnClassesThat()
-                                    .resideInAPackage("dev.rappel.engine.module.."));
+    static final ArchRule configuration_code_does_not_access_hosts = CompositeArchRule.of(
+                    dependsOnlyOn("etcd.config", "etcd.version"))
+            .and(noClasses()
+                    .that()
+                    .resideInAPackage(PACKAGE + "etcd.config..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("dev.rappel.engine.module.."));
 
-    @ArchTest static final ArchRule rpc_depends_only_on_net = dependsOnlyOn("etcd.rpc", "net");
+    @ArchTest
+    static final ArchRule rpc_depends_only_on_net = dependsOnlyOn("etcd.rpc", "net");
 
     @ArchTest
     static final ArchRule cluster_queries_do_not_depend_on_modules =
             dependsOnlyOn("etcd.cluster", "etcd.rpc", "etcd.version", "systemd", "tls");
 
     @ArchTest
-    static final ArchRule only_rpc_and_probes_use_net =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackages(
-                            PACKAGE + "etcd.rpc..", PACKAGE + "net..", PACKAGE + "probe..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage(PACKAGE + "net..");
+    static final ArchRule only_rpc_and_probes_use_net = noClasses()
+            .that()
+            .resideOutsideOfPackages(PACKAGE + "etcd.rpc..", PACKAGE + "net..", PACKAGE + "probe..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(PACKAGE + "net..");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

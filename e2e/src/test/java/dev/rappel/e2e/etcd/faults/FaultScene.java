@@ -30,7 +30,8 @@ record FaultScene(FaultedRoll commands, FaultedRun run, Random random, Path stat
 
     /** A random host other than the current one. */
     String other() {
-        List<String> others = roll().hosts().stream().filter(name -> !name.equals(host)).toList();
+        List<String> others =
+                roll().hosts().stream().filter(name -> !name.equals(host)).toList();
         return others.get(random.nextInt(others.size()));
     }
 
@@ -66,11 +67,10 @@ record FaultScene(FaultedRoll commands, FaultedRun run, Random random, Path stat
 
     /** Transfers leadership to a random follower. */
     void moveLeader() throws Exception {
-        List<LabMemberStatus.Answer> answers =
-                roll().cluster().status().members().stream()
-                        .flatMap(member -> member.answer().stream())
-                        .filter(answer -> !answer.leader())
-                        .toList();
+        List<LabMemberStatus.Answer> answers = roll().cluster().status().members().stream()
+                .flatMap(member -> member.answer().stream())
+                .filter(answer -> !answer.leader())
+                .toList();
         if (!answers.isEmpty()) {
             String id = answers.get(random.nextInt(answers.size())).id();
             roll().cluster().etcdctl("move-leader", id);

@@ -45,13 +45,10 @@ final class FaultWatch {
     }
 
     private void watch(LabMember member) {
-        HttpRequest health =
-                HttpRequest.newBuilder(
-                                URI.create(
-                                        "http://%s:%d/health?serializable=true"
-                                                .formatted(member.address(), PORT)))
-                        .timeout(Duration.ofSeconds(2))
-                        .build();
+        HttpRequest health = HttpRequest.newBuilder(
+                        URI.create("http://%s:%d/health?serializable=true".formatted(member.address(), PORT)))
+                .timeout(Duration.ofSeconds(2))
+                .build();
         Instant last = Instant.now();
         boolean down = false;
         try {
@@ -111,8 +108,8 @@ final class FaultWatch {
             }
             downtimes.stream()
                     .filter(other -> !other.host().equals(stop.host()))
-                    .filter(other ->
-                            other.from().plus(MAX_GUARD_AGE).isBefore(at) && other.to().isAfter(at))
+                    .filter(other -> other.from().plus(MAX_GUARD_AGE).isBefore(at)
+                            && other.to().isAfter(at))
                     .forEach(other -> lines.add(stop.host() + " stopped at " + at + ", " + other));
         }
         return lines;

@@ -14,16 +14,14 @@ import java.util.List;
 record FaultedRoll(TestRoll roll, Path archive) {
     /** The arguments that run a shipped playbook on all hosts. */
     List<String> words(String playbook) {
-        List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                "run",
-                                "--yes",
-                                Command.PLAYBOOKS.resolve(playbook).toString(),
-                                "-i",
-                                roll.directory().resolve("inventory-3.yml").toString(),
-                                "--reconnect",
-                                "15s"));
+        List<String> words = new ArrayList<>(List.of(
+                "run",
+                "--yes",
+                Command.PLAYBOOKS.resolve(playbook).toString(),
+                "-i",
+                roll.directory().resolve("inventory-3.yml").toString(),
+                "--reconnect",
+                "15s"));
         if (playbook.equals(TestRoll.DOWN)) {
             words.addAll(List.of("-e", "etcd_archive=" + archive));
         }

@@ -77,7 +77,8 @@ enum RandomFault {
             case SECOND_RUN -> {
                 Path errors = scene.roll().directory().resolve("second.txt");
                 List<String> words = scene.commands().words(TestRoll.DOWN);
-                FaultedRun.start(scene.roll().directory(), scene.state(), errors, words).end();
+                FaultedRun.start(scene.roll().directory(), scene.state(), errors, words)
+                        .end();
             }
             case HOST_REBOOTS -> scene.shortly(new HostFault.Reboot(), 0);
             case HOST_LOSES_POWER -> scene.shortly(new HostFault.Kill(), 3);
@@ -144,22 +145,18 @@ enum RandomFault {
     private static final String DROP_IN = "/etc/systemd/system/etcd.service.d/zz-test.conf";
 
     /** Only the version that runs now can be started. */
-    private static final String BROKEN_START =
-            """
-            now=$(/usr/local/bin/etcd --version | sed -n 's/etcd Version: //p')
-            mkdir -p /etc/systemd/system/etcd.service.d
-            printf '[Service]\\nExecStartPre=/bin/sh -c "/usr/local/bin/etcd --version | grep -qF %s"\\n' "$now" >\
-            """
-                    + DROP_IN
-                    + "\nsystemctl daemon-reload\n";
+    private static final String BROKEN_START = """
+        now=$(/usr/local/bin/etcd --version | sed -n 's/etcd Version: //p')
+        mkdir -p /etc/systemd/system/etcd.service.d
+        printf '[Service]\\nExecStartPre=/bin/sh -c "/usr/local/bin/etcd --version | grep -qF %s"\\n' "$now" >\
+        """ + DROP_IN + "\nsystemctl daemon-reload\n";
 
     /** Drops the packets of existing SSH connections; new connections are accepted. */
-    private static final String SILENCE =
-            """
-            ports=$(ss -Htn state established '( sport = :22 )' | sed 's/.*:\\([0-9]*\\) *$/\\1/' | paste -s -d ,)
-            nft "table inet fault_silence {
-                chain in { type filter hook input priority -300; tcp sport { $ports } tcp dport 22 drop; }
-                chain out { type filter hook output priority -300; tcp dport { $ports } tcp sport 22 drop; }
-            }"
-            """;
+    private static final String SILENCE = """
+        ports=$(ss -Htn state established '( sport = :22 )' | sed 's/.*:\\([0-9]*\\) *$/\\1/' | paste -s -d ,)
+        nft "table inet fault_silence {
+            chain in { type filter hook input priority -300; tcp sport { $ports } tcp dport 22 drop; }
+            chain out { type filter hook output priority -300; tcp dport { $ports } tcp sport 22 drop; }
+        }"
+        """;
 }

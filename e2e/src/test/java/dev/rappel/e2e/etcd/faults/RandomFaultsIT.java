@@ -41,26 +41,22 @@ final class RandomFaultsIT {
         roll = newCluster();
         // Detect an unresponsive host after 30 seconds, but allow a busy one time to connect.
         Path ssh = roll.roll().directory().resolveSibling("ssh_config");
-        Files.writeString(
-                ssh,
-                Files.readString(ssh)
-                        + """
+        Files.writeString(ssh, Files.readString(ssh) + """
 
-                        Host *
-                            ConnectTimeout 60
-                            ServerAliveInterval 10
-                            ServerAliveCountMax 3
-                        """);
+            Host *
+                ConnectTimeout 60
+                ServerAliveInterval 10
+                ServerAliveCountMax 3
+            """);
     }
 
     private static FaultedRoll newCluster() throws Exception {
         // A busy machine alone must not make the members elect another leader.
-        ClusterSpec spec =
-                ClusterSpec.of(3, TestSite.OLD)
-                        .flag("heartbeat-interval", "300")
-                        .flag("election-timeout", "3000")
-                        .tls(TlsMode.mutual(KeyFormat.PKCS8))
-                        .flag("listen-metrics-urls", "http://0.0.0.0:" + FaultWatch.PORT);
+        ClusterSpec spec = ClusterSpec.of(3, TestSite.OLD)
+                .flag("heartbeat-interval", "300")
+                .flag("election-timeout", "3000")
+                .tls(TlsMode.mutual(KeyFormat.PKCS8))
+                .flag("listen-metrics-urls", "http://0.0.0.0:" + FaultWatch.PORT);
         return new FaultedRoll(site.cluster(spec), site.release(TestSite.NEW).archive());
     }
 
@@ -83,10 +79,9 @@ final class RandomFaultsIT {
             faults.addAll(round);
         }
         return IntStream.range(0, turns)
-                .mapToObj(turn ->
-                        DynamicTest.dynamicTest(
-                                "seed %d, turn %d: %s".formatted(seed, turn, faults.get(turn)),
-                                () -> play(turn, faults.get(turn), new Random(seed + turn))));
+                .mapToObj(turn -> DynamicTest.dynamicTest(
+                        "seed %d, turn %d: %s".formatted(seed, turn, faults.get(turn)),
+                        () -> play(turn, faults.get(turn), new Random(seed + turn))));
     }
 
     private static void play(int turn, RandomFault fault, Random random) throws Exception {
@@ -107,6 +102,8 @@ final class RandomFaultsIT {
         return new ArrayList<>(
                 names.isEmpty()
                         ? List.of(RandomFault.values())
-                        : Arrays.stream(names.split(",", -1)).map(RandomFault::valueOf).toList());
+                        : Arrays.stream(names.split(",", -1))
+                                .map(RandomFault::valueOf)
+                                .toList());
     }
 }

@@ -38,8 +38,7 @@ final class RandomTurn {
     /**
      * @param folder a dedicated directory for the runs' state and logs
      */
-    RandomTurn(FaultedRoll commands, RandomFault fault, Random random, Path folder)
-            throws Exception {
+    RandomTurn(FaultedRoll commands, RandomFault fault, Random random, Path folder) throws Exception {
         this.commands = commands;
         this.roll = commands.roll();
         this.fault = fault;
@@ -74,7 +73,9 @@ final class RandomTurn {
         }
         System.out.println(report.text());
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(watch.faulty(Outage.of(roll), events)).as("stops without a quorum").isEmpty();
+        assertThat(watch.faulty(Outage.of(roll), events))
+                .as("stops without a quorum")
+                .isEmpty();
     }
 
     private int struck(List<String> words) throws Exception {
@@ -83,8 +84,7 @@ final class RandomTurn {
         boolean struck = moment.await(run);
         FaultScene scene = FaultScene.of(commands, run, random, state);
         System.out.printf(
-                "%s %s at %s%s%n",
-                fault, moment, scene.host(), struck ? "" : ": too late, the run had ended");
+                "%s %s at %s%s%n", fault, moment, scene.host(), struck ? "" : ": too late, the run had ended");
         if (struck) {
             fault.strike(scene);
         }
@@ -115,8 +115,7 @@ final class RandomTurn {
                 roll.host(command.host()).exec(command.command());
             }
             // If no run started, there is nothing to resume, so repeat the command.
-            boolean started =
-                    newEvents.stream().anyMatch(event -> FaultMoment.is(event, "run_started"));
+            boolean started = newEvents.stream().anyMatch(event -> FaultMoment.is(event, "run_started"));
             List<List<String>> next = started ? advice.commands(words, commands) : List.of(words);
             assertThat(next).as("next commands in: " + advice.text()).isNotEmpty();
             System.out.println(advice.text().strip().indent(4));

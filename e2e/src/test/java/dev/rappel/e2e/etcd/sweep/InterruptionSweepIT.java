@@ -40,8 +40,7 @@ final class InterruptionSweepIT {
     void a_downgrade_that_is_killed_halfway_is_resumed(TestSite site) throws Exception {
         SweepScenario downgrade = scenarios(TestRoll.DOWN.replace(".yml", "")).getFirst();
         SweepTrial.Result result =
-                new SweepTrial(site, downgrade)
-                        .play(List.of(SweepMove.RESUME), new SweepMoment.Share(60));
+                new SweepTrial(site, downgrade).play(List.of(SweepMove.RESUME), new SweepMoment.Share(60));
         assertThat(result.findings()).isEmpty();
         assertThat(result.interruptions()).isOne();
     }
@@ -50,21 +49,19 @@ final class InterruptionSweepIT {
     Stream<DynamicTest> a_sample_of_interruptions_breaks_no_promise() throws Exception {
         return sweep(
                 "restore|grow|same-ca|step-by-step",
-                new Sweep.Selection(
-                        Pattern.compile(""), SweepMove.AFTER_KILL, 1, OptionalInt.of(1), SEED));
+                new Sweep.Selection(Pattern.compile(""), SweepMove.AFTER_KILL, 1, OptionalInt.of(1), SEED));
     }
 
     @Tag("slow")
     @TestFactory
     Stream<DynamicTest> no_interruption_or_slip_breaks_a_promise() throws Exception {
         String named = System.getProperty("sweep.continuation", "");
-        List<SweepMove> moves =
-                named.isEmpty()
-                        ? Stream.concat(SweepMove.AFTER_KILL.stream(), SweepMove.SLIPS.stream())
-                                .toList()
-                        : Arrays.stream(named.toUpperCase(Locale.ROOT).split(",", -1))
-                                .map(SweepMove::valueOf)
-                                .toList();
+        List<SweepMove> moves = named.isEmpty()
+                ? Stream.concat(SweepMove.AFTER_KILL.stream(), SweepMove.SLIPS.stream())
+                        .toList()
+                : Arrays.stream(named.toUpperCase(Locale.ROOT).split(",", -1))
+                        .map(SweepMove::valueOf)
+                        .toList();
         return sweep(
                 System.getProperty("sweep.playbook", ""),
                 new Sweep.Selection(
@@ -77,25 +74,16 @@ final class InterruptionSweepIT {
                         SEED));
     }
 
-    private static Stream<DynamicTest> sweep(String playbooks, Sweep.Selection selection)
-            throws Exception {
+    private static Stream<DynamicTest> sweep(String playbooks, Sweep.Selection selection) throws Exception {
         List<SweepScenario> scenarios = scenarios(playbooks);
         Sweep sweep = new Sweep(selection);
-        TestSite site =
-                TestSite.up(
-                        "it-sweep-" + ProcessHandle.current().pid(),
-                        sweep.hosts(scenarios),
-                        HostOptions.standard());
+        TestSite site = TestSite.up(
+                "it-sweep-" + ProcessHandle.current().pid(), sweep.hosts(scenarios), HostOptions.standard());
         return scenarios.stream()
-                .map(scenario ->
-                        DynamicTest.dynamicTest(
-                                scenario.name() + ", seed " + selection.seed(),
-                                () -> {
-                                    assumeTrue(
-                                            isAvailable(scenario),
-                                            "skipped: etcd 3.4.45 is not available; see docs/lab.md");
-                                    assertThat(sweep.run(site, scenario)).as("findings").isEmpty();
-                                }))
+                .map(scenario -> DynamicTest.dynamicTest(scenario.name() + ", seed " + selection.seed(), () -> {
+                    assumeTrue(isAvailable(scenario), "skipped: etcd 3.4.45 is not available; see docs/lab.md");
+                    assertThat(sweep.run(site, scenario)).as("findings").isEmpty();
+                }))
                 .onClose(() -> {
                     System.out.print(sweep.table());
                     assertThatCode(site::down).doesNotThrowAnyException();
@@ -111,10 +99,9 @@ final class InterruptionSweepIT {
 
     private static List<SweepScenario> scenarios(String regex) {
         Predicate<String> selected = Pattern.compile(regex).asPredicate();
-        List<SweepScenario> scenarios =
-                SweepScenarios.ALL.stream()
-                        .filter(scenario -> selected.test(scenario.name()))
-                        .toList();
+        List<SweepScenario> scenarios = SweepScenarios.ALL.stream()
+                .filter(scenario -> selected.test(scenario.name()))
+                .toList();
         assertThat(scenarios).as("scenarios like " + regex).isNotEmpty();
         return scenarios;
     }

@@ -27,14 +27,7 @@ final class Sweep {
 
     private final Selection selection;
     private final StringBuilder table =
-            new StringBuilder(
-                    ROW.formatted(
-                            "scenario",
-                            "interruptions",
-                            "unreached",
-                            "slips",
-                            "writes",
-                            "findings"));
+            new StringBuilder(ROW.formatted("scenario", "interruptions", "unreached", "slips", "writes", "findings"));
 
     /**
      * The part of the sweep to run.
@@ -44,12 +37,7 @@ final class Sweep {
      * @param sample the number of random trials for each scenario; empty for all trials
      * @param seed chooses that sample, and the continuation that each point gets
      */
-    record Selection(
-            Pattern points,
-            List<SweepMove> moves,
-            int killsPerTrial,
-            OptionalInt sample,
-            long seed) {}
+    record Selection(Pattern points, List<SweepMove> moves, int killsPerTrial, OptionalInt sample, long seed) {}
 
     Sweep(Selection selection) {
         this.selection = selection;
@@ -99,18 +87,17 @@ final class Sweep {
         void all() throws Exception {
             // The first run of a saved plan is undisturbed, and serves as the reference.
             SweepPoint.of(play(selected(SweepMove.PLAN_TWICE), HALFWAY).events()).stream()
-                    .filter(point -> selection.points().matcher(point.toString()).find())
+                    .filter(point ->
+                            selection.points().matcher(point.toString()).find())
                     .forEach(unused::add);
             boolean progress = moves.stream().anyMatch(SweepMove.AFTER_KILL::contains);
             for (long turn = selection.seed(); progress && !unused.isEmpty(); turn++) {
-                progress =
-                        play(continuations(turn), new SweepMoment.NextPoint(unused)).interruptions()
-                                > 0;
+                progress = play(continuations(turn), new SweepMoment.NextPoint(unused))
+                                .interruptions()
+                        > 0;
             }
-            unused.forEach(point ->
-                    System.out.println("sweep: " + scenario.name() + ": not reached: " + point));
-            List<SweepMove> others =
-                    selected(SweepMove.TWO_CLUSTERS, SweepMove.ONE_HOST, SweepMove.MEMBER_DIES);
+            unused.forEach(point -> System.out.println("sweep: " + scenario.name() + ": not reached: " + point));
+            List<SweepMove> others = selected(SweepMove.TWO_CLUSTERS, SweepMove.ONE_HOST, SweepMove.MEMBER_DIES);
             if (!others.isEmpty()) {
                 play(others, HALFWAY);
             }
@@ -123,9 +110,7 @@ final class Sweep {
             List<SweepMove> shuffled = new ArrayList<>(moves);
             Collections.shuffle(shuffled, random);
             for (int i = 0; i < size && !shuffled.isEmpty(); i++) {
-                play(
-                        List.of(shuffled.get(i % shuffled.size())),
-                        new SweepMoment.Share(random.nextInt(100)));
+                play(List.of(shuffled.get(i % shuffled.size())), new SweepMoment.Share(random.nextInt(100)));
             }
         }
 
@@ -143,8 +128,7 @@ final class Sweep {
             List<SweepMove> rollback = selected(SweepMove.ROLLBACK);
             return Stream.concat(
                             IntStream.range(0, selection.killsPerTrial() - rollback.size())
-                                    .mapToObj(i ->
-                                            forward.get(Math.floorMod(turn + i, forward.size()))),
+                                    .mapToObj(i -> forward.get(Math.floorMod(turn + i, forward.size()))),
                             rollback.stream())
                     .toList();
         }
@@ -156,7 +140,8 @@ final class Sweep {
         private SweepTrial.Result play(List<SweepMove> trial, SweepMoment moment) throws Exception {
             long start = System.nanoTime();
             SweepTrial.Result result = new SweepTrial(site, scenario).play(trial, moment);
-            List<SweepMove> slipped = trial.stream().filter(SweepMove.SLIPS::contains).toList();
+            List<SweepMove> slipped =
+                    trial.stream().filter(SweepMove.SLIPS::contains).toList();
             interruptions += result.interruptions();
             slips += slipped.size();
             writes += result.writes();
@@ -176,8 +161,7 @@ final class Sweep {
         }
 
         String row() {
-            return ROW.formatted(
-                    scenario.name(), interruptions, unused.size(), slips, writes, findings.size());
+            return ROW.formatted(scenario.name(), interruptions, unused.size(), slips, writes, findings.size());
         }
     }
 }

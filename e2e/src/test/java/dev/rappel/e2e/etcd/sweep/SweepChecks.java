@@ -32,16 +32,15 @@ final class SweepChecks {
     private static final double GUARD_ANSWER_SECONDS = 5;
 
     /** Lists what a host has besides an installed member. It shares no code with etcd.clean_up. */
-    private static final String LEFTOVERS =
-            """
-            {
-              find /usr/local/bin -name '*etcd*' ! -name etcd ! -name etcdctl ! -name etcdutl
-              find /var/lib/etcd -mindepth 1 -maxdepth 1 ! -name member
-              find /var/lib -maxdepth 1 -name '*etcd*' ! -name etcd
-              find /etc/etcd /etc/default /etc/systemd/system -name '.*rappel*'
-              find /var/lib/rappel -type f
-            } 2>/dev/null
-            """;
+    private static final String LEFTOVERS = """
+        {
+          find /usr/local/bin -name '*etcd*' ! -name etcd ! -name etcdctl ! -name etcdutl
+          find /var/lib/etcd -mindepth 1 -maxdepth 1 ! -name member
+          find /var/lib -maxdepth 1 -name '*etcd*' ! -name etcd
+          find /etc/etcd /etc/default /etc/systemd/system -name '.*rappel*'
+          find /var/lib/rappel -type f
+        } 2>/dev/null
+        """;
 
     private final SweepScenario scenario;
     private final TestRoll roll;
@@ -71,9 +70,7 @@ final class SweepChecks {
             check.verify();
         } catch (AssertionError | Failure broken) {
             findings.add(
-                    promise
-                            + ": "
-                            + String.valueOf(broken.getMessage()).strip().replaceAll("\\s+", " "));
+                    promise + ": " + String.valueOf(broken.getMessage()).strip().replaceAll("\\s+", " "));
         }
     }
 
@@ -89,21 +86,16 @@ final class SweepChecks {
         }
         List<Outage> outages = Outage.of(roll);
         for (Outage stop : outages) {
-            boolean needed =
-                    scenario.has(Trait.DEGRADED)
-                            || outages.stream().anyMatch(other -> wasDownAt(other, stop));
+            boolean needed = scenario.has(Trait.DEGRADED) || outages.stream().anyMatch(other -> wasDownAt(other, stop));
             if (needed && !excused.contains(stop.host())) {
-                findings.add(
-                        "quorum: " + stop.host() + " was stopped while another member was down");
+                findings.add("quorum: " + stop.host() + " was stopped while another member was down");
             }
         }
     }
 
     private boolean wasDownAt(Outage other, Outage stop) {
         double noticed = other.from() + (excused.contains(other.host()) ? GUARD_ANSWER_SECONDS : 0);
-        return !other.host().equals(stop.host())
-                && noticed <= stop.from()
-                && stop.from() < other.to();
+        return !other.host().equals(stop.host()) && noticed <= stop.from() && stop.from() < other.to();
     }
 
     /**
@@ -111,15 +103,13 @@ final class SweepChecks {
      * that the resumed run started first may be stopped again.
      */
     void nothingRepeated(Outcome killed, Outcome resumed) {
-        Set<String> finished =
-                killed.all("act_ended")
-                        .filter(FaultMoment::disrupts)
-                        .map(SweepChecks::identity)
-                        .collect(Collectors.toSet());
+        Set<String> finished = killed.all("act_ended")
+                .filter(FaultMoment::disrupts)
+                .map(SweepChecks::identity)
+                .collect(Collectors.toSet());
         Set<String> started = new HashSet<>();
         for (JsonNode act : resumed.all("act_started").toList()) {
-            if (act.at("/act/subject").asText().equals("etcd.service")
-                    && !FaultMoment.disrupts(act)) {
+            if (act.at("/act/subject").asText().equals("etcd.service") && !FaultMoment.disrupts(act)) {
                 started.add(act.path("host").asText());
             } else if (finished.contains(identity(act))
                     && !started.contains(act.path("host").asText())) {
@@ -139,8 +129,7 @@ final class SweepChecks {
      */
     void secondPlan(List<String> run) throws Exception {
         if (!scenario.has(Trait.REPEATS)) {
-            List<String> plan =
-                    new ArrayList<>(List.of("plan", "--detailed-exitcode", "--no-save"));
+            List<String> plan = new ArrayList<>(List.of("plan", "--detailed-exitcode", "--no-save"));
             plan.addAll(run.subList(1, run.size()));
             int exit = operator.run(plan).exit();
             verify("second plan", () -> assertThat(exit).as("exit code").isZero());
@@ -157,26 +146,16 @@ final class SweepChecks {
         }
         Path inventory =
                 site.inventory(members, Files.createDirectory(roll.directory().resolve("members")));
-        Outcome outcome =
-                operator.run(
-                        List.of(
-                                "run",
-                                Command.PLAYBOOKS.resolve("etcd-clean-up.yml").toString(),
-                                "-i",
-                                inventory.toString()));
-        verify(
-                "clean-up",
-                () -> {
-                    assertThat(outcome.exit()).withFailMessage(outcome::toString).isZero();
-                    List<String> left = new ArrayList<>();
-                    for (LabHost host : members) {
-                        host.exec(LEFTOVERS)
-                                .out()
-                                .lines()
-                                .forEach(path -> left.add(host.name() + ":" + path));
-                    }
-                    assertThat(left).withFailMessage("left %s", left).isEmpty();
-                });
+        Outcome outcome = operator.run(
+                List.of("run", Command.PLAYBOOKS.resolve("etcd-clean-up.yml").toString(), "-i", inventory.toString()));
+        verify("clean-up", () -> {
+            assertThat(outcome.exit()).withFailMessage(outcome::toString).isZero();
+            List<String> left = new ArrayList<>();
+            for (LabHost host : members) {
+                host.exec(LEFTOVERS).out().lines().forEach(path -> left.add(host.name() + ":" + path));
+            }
+            assertThat(left).withFailMessage("left %s", left).isEmpty();
+        });
     }
 
     List<LabHost> inventoryHosts(TestSite site) throws IOException {

@@ -34,11 +34,7 @@ interface SweepMoment {
                     killed.events().stream().filter(SweepPoint::isPoint).forEach(namer::pointOf));
             previous = Optional.of(run);
             Optional<JsonNode> reached =
-                    run.await(
-                            event ->
-                                    SweepPoint.isPoint(event)
-                                            && unused.contains(namer.pointOf(event)),
-                            1);
+                    run.await(event -> SweepPoint.isPoint(event) && unused.contains(namer.pointOf(event)), 1);
             reached.map(namer::pointOf).ifPresent(unused::remove);
             return reached;
         }
@@ -48,11 +44,10 @@ interface SweepMoment {
     record Share(int percent) implements SweepMoment {
         @Override
         public Optional<JsonNode> await(FaultedRun run) throws InterruptedException {
-            int acts =
-                    run.await(event -> FaultMoment.is(event, "run_started"), 1).stream()
-                            .flatMap(started -> started.findValues("acts").stream())
-                            .mapToInt(JsonNode::size)
-                            .sum();
+            int acts = run.await(event -> FaultMoment.is(event, "run_started"), 1).stream()
+                    .flatMap(started -> started.findValues("acts").stream())
+                    .mapToInt(JsonNode::size)
+                    .sum();
             return run.await(SweepPoint::isPoint, 1 + 2 * acts * percent / 100);
         }
     }

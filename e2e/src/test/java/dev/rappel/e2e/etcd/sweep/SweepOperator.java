@@ -27,10 +27,9 @@ final class SweepOperator {
         /** Whether an act has begun that modifies a host. */
         boolean changedHosts() {
             return all("act_started")
-                    .anyMatch(event ->
-                            Act.Kind.valueOf(
-                                            event.at("/act/kind").asText().toUpperCase(Locale.ROOT))
-                                    .changes());
+                    .anyMatch(event -> Act.Kind.valueOf(
+                                    event.at("/act/kind").asText().toUpperCase(Locale.ROOT))
+                            .changes());
         }
 
         /** The arguments of the next command with this purpose. */
@@ -40,14 +39,12 @@ final class SweepOperator {
                     : events.getLast()
                             .path("next")
                             .valueStream()
-                            .filter(command ->
-                                    command.path("purpose").asText().equals(purpose.word()))
+                            .filter(command -> command.path("purpose").asText().equals(purpose.word()))
                             .findFirst()
-                            .map(command ->
-                                    command.path("arguments")
-                                            .valueStream()
-                                            .map(JsonNode::asText)
-                                            .toList());
+                            .map(command -> command.path("arguments")
+                                    .valueStream()
+                                    .map(JsonNode::asText)
+                                    .toList());
         }
 
         @Override
@@ -76,8 +73,7 @@ final class SweepOperator {
         if (Set.of("run", "resume").contains(arguments.getFirst())) {
             all.add("--yes");
         }
-        return FaultedRun.start(
-                folder, folder.resolve("sweep-state"), folder.resolve("errors.txt"), all);
+        return FaultedRun.start(folder, folder.resolve("sweep-state"), folder.resolve("errors.txt"), all);
     }
 
     Outcome finish(List<String> arguments, FaultedRun run) throws InterruptedException {
@@ -91,9 +87,8 @@ final class SweepOperator {
 
     /** Asks for the status of a run that was killed. */
     Outcome status(Outcome killed) throws IOException, InterruptedException {
-        return run(
-                List.of(
-                        "status",
-                        killed.all("run_started").findFirst().orElseThrow().path("run").asText()));
+        return run(List.of(
+                "status",
+                killed.all("run_started").findFirst().orElseThrow().path("run").asText()));
     }
 }

@@ -26,25 +26,23 @@ record SweepPoint(String event, String act, int host) {
         private final Map<String, List<String>> hostsByAct = new HashMap<>();
 
         SweepPoint pointOf(JsonNode event) {
-            String act =
-                    "%d.%d.%d %s%s [%s]: %s"
-                            .formatted(
-                                    event.path("play").asInt(),
-                                    event.path("task").asInt(),
-                                    event.path("turn").asInt(),
-                                    event.path("title").asText(),
-                                    event.path("remedy").asBoolean() ? " (remedy)" : "",
-                                    event.at("/act/kind").asText(),
-                                    VARYING.matcher(
-                                                    event.at("/act/subject").asText()
-                                                            + " "
-                                                            + event.at("/act/description")
-                                                                    .asText()
-                                                                    .lines()
-                                                                    .findFirst()
-                                                                    .orElse(""))
-                                            .replaceAll("#")
-                                            .strip());
+            String act = "%d.%d.%d %s%s [%s]: %s"
+                    .formatted(
+                            event.path("play").asInt(),
+                            event.path("task").asInt(),
+                            event.path("turn").asInt(),
+                            event.path("title").asText(),
+                            event.path("remedy").asBoolean() ? " (remedy)" : "",
+                            event.at("/act/kind").asText(),
+                            VARYING.matcher(event.at("/act/subject").asText()
+                                            + " "
+                                            + event.at("/act/description")
+                                                    .asText()
+                                                    .lines()
+                                                    .findFirst()
+                                                    .orElse(""))
+                                    .replaceAll("#")
+                                    .strip());
             String host = event.path("host").asText();
             List<String> hosts = hostsByAct.computeIfAbsent(act, _ -> new ArrayList<>());
             if (!hosts.contains(host)) {
@@ -59,15 +57,13 @@ record SweepPoint(String event, String act, int host) {
      * occur.
      */
     static List<SweepPoint> of(List<JsonNode> events) {
-        List<SweepPoint> all =
-                events.stream()
-                        .filter(SweepPoint::isPoint)
-                        .map(new Namer()::pointOf)
-                        .distinct()
-                        .toList();
+        List<SweepPoint> all = events.stream()
+                .filter(SweepPoint::isPoint)
+                .map(new Namer()::pointOf)
+                .distinct()
+                .toList();
         Map<String, Integer> lastHost =
-                all.stream()
-                        .collect(Collectors.toMap(SweepPoint::act, SweepPoint::host, Math::max));
+                all.stream().collect(Collectors.toMap(SweepPoint::act, SweepPoint::host, Math::max));
         return all.stream()
                 .filter(point -> point.host() == 1 || point.host() == lastHost.get(point.act()))
                 .toList();

@@ -58,10 +58,9 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
             Check rolledBack,
             Map<String, String> inputs) {
         static Stage of(TestRoll roll, Check done, String... variables) {
-            Check none =
-                    () -> {
-                        throw new AssertionError("this scenario has no rollback");
-                    };
+            Check none = () -> {
+                throw new AssertionError("this scenario has no rollback");
+            };
             return new Stage(roll, List.of(variables), roll.load("sweep/"), done, none, Map.of());
         }
 

@@ -48,54 +48,34 @@ final class SweepScenarios {
     private static final String DOWN_TO_3_5 = "etcd-downgrade-3.6-to-3.5";
     private static final String DOWN_TO_3_4 = "etcd-downgrade-3.5-to-3.4";
 
-    static final List<SweepScenario> ALL =
-            List.of(
-                    SweepScenario.of("etcd-restore", SweepScenarios::restore, OUTAGE),
-                    SweepScenario.of(
-                            "etcd-replace-member/lost",
-                            SweepScenarios::replaceLost,
-                            FOURTH_HOST,
-                            DEGRADED),
-                    SweepScenario.of(
-                            "etcd-replace-member/grow",
-                            SweepScenarios::grow,
-                            FOURTH_HOST,
-                            ROLLS_BACK),
-                    SweepScenario.of(
-                            "etcd-replace-member/leave", SweepScenarios::move, FOURTH_HOST),
-                    SweepScenario.of(
-                            "etcd-renew-certificates/same-ca", SweepScenarios::renewCertificates),
-                    SweepScenario.of(
-                            "etcd-renew-certificates/trust-new-ca",
-                            SweepScenarios::trustNewCa,
-                            REPEATS),
-                    SweepScenario.of(
-                            "etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa),
-                    SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK),
-                    SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK),
-                    SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
-                    SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
-                    SweepScenario.of("etcd-defrag", SweepScenarios::defrag),
-                    SweepScenario.of("etcd-tune", SweepScenarios::tune),
-                    SweepScenario.of(
-                            "etcd-rolling-restart/changed", SweepScenarios::restartChanged),
-                    SweepScenario.of(
-                            "etcd-rolling-restart/all", SweepScenarios::restartAll, REPEATS),
-                    SweepScenario.of("etcd-clean-up", SweepScenarios::cleanUp),
-                    SweepScenario.of("etcd-health", SweepScenarios::health),
-                    SweepScenario.of(
-                            "etcd-change-version", SweepScenarios::twoMinorsDown, ROLLS_BACK),
-                    SweepScenario.of(DOWN_TO_3_5, step(V3_6_14, V3_5_36), ROLLS_BACK),
-                    SweepScenario.of("etcd-back-to-3.6", back(DOWN_TO_3_5, V3_6_14, V3_5_36)),
-                    SweepScenario.of(
-                            DOWN_TO_3_4, step(V3_5_36, V3_4_45), ROLLS_BACK, NEEDS_LAST_34),
-                    SweepScenario.of(
-                            "etcd-back-to-3.5", back(DOWN_TO_3_4, V3_5_36, V3_4_45), NEEDS_LAST_34),
-                    SweepScenario.of("etcd-upgrade-3.6-to-3.7", step(V3_6_14, V3_7_4), ROLLS_BACK),
-                    SweepScenario.of("etcd-upgrade-3.5-to-3.6", step(V3_5_36, V3_6_14), ROLLS_BACK),
-                    // There is no safe rollback to a 3.4 this old.
-                    SweepScenario.of("etcd-upgrade-3.4-to-3.5", step(V3_4_23, V3_5_36)),
-                    SweepScenario.of("etcd-patch", step(V3_7_1, V3_7_4), ROLLS_BACK));
+    static final List<SweepScenario> ALL = List.of(
+            SweepScenario.of("etcd-restore", SweepScenarios::restore, OUTAGE),
+            SweepScenario.of("etcd-replace-member/lost", SweepScenarios::replaceLost, FOURTH_HOST, DEGRADED),
+            SweepScenario.of("etcd-replace-member/grow", SweepScenarios::grow, FOURTH_HOST, ROLLS_BACK),
+            SweepScenario.of("etcd-replace-member/leave", SweepScenarios::move, FOURTH_HOST),
+            SweepScenario.of("etcd-renew-certificates/same-ca", SweepScenarios::renewCertificates),
+            SweepScenario.of("etcd-renew-certificates/trust-new-ca", SweepScenarios::trustNewCa, REPEATS),
+            SweepScenario.of("etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa),
+            SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK),
+            SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK),
+            SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
+            SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
+            SweepScenario.of("etcd-defrag", SweepScenarios::defrag),
+            SweepScenario.of("etcd-tune", SweepScenarios::tune),
+            SweepScenario.of("etcd-rolling-restart/changed", SweepScenarios::restartChanged),
+            SweepScenario.of("etcd-rolling-restart/all", SweepScenarios::restartAll, REPEATS),
+            SweepScenario.of("etcd-clean-up", SweepScenarios::cleanUp),
+            SweepScenario.of("etcd-health", SweepScenarios::health),
+            SweepScenario.of("etcd-change-version", SweepScenarios::twoMinorsDown, ROLLS_BACK),
+            SweepScenario.of(DOWN_TO_3_5, step(V3_6_14, V3_5_36), ROLLS_BACK),
+            SweepScenario.of("etcd-back-to-3.6", back(DOWN_TO_3_5, V3_6_14, V3_5_36)),
+            SweepScenario.of(DOWN_TO_3_4, step(V3_5_36, V3_4_45), ROLLS_BACK, NEEDS_LAST_34),
+            SweepScenario.of("etcd-back-to-3.5", back(DOWN_TO_3_4, V3_5_36, V3_4_45), NEEDS_LAST_34),
+            SweepScenario.of("etcd-upgrade-3.6-to-3.7", step(V3_6_14, V3_7_4), ROLLS_BACK),
+            SweepScenario.of("etcd-upgrade-3.5-to-3.6", step(V3_5_36, V3_6_14), ROLLS_BACK),
+            // There is no safe rollback to a 3.4 this old.
+            SweepScenario.of("etcd-upgrade-3.4-to-3.5", step(V3_4_23, V3_5_36)),
+            SweepScenario.of("etcd-patch", step(V3_7_1, V3_7_4), ROLLS_BACK));
 
     private SweepScenarios() {}
 
@@ -142,8 +122,7 @@ final class SweepScenarios {
                 roll,
                 () -> {
                     assertVoters(roll, "etcd1", "etcd2", "etcd3");
-                    assertThat(etcdctl(roll, "get", "k", "--print-value-only"))
-                            .isEqualTo("in the snapshot");
+                    assertThat(etcdctl(roll, "get", "k", "--print-value-only")).isEqualTo("in the snapshot");
                 },
                 "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory()));
     }
@@ -151,10 +130,7 @@ final class SweepScenarios {
     private static Stage replaceLost(TestSite site) throws Exception {
         TestRoll roll = plain(site).withInventoryOf("etcd2", "etcd3", "etcd4");
         LabCluster.wipe(List.of(site.host("etcd1")));
-        return Stage.of(
-                        roll,
-                        () -> assertVoters(roll, "etcd2", "etcd3", "etcd4"),
-                        "etcd_remove=etcd1")
+        return Stage.of(roll, () -> assertVoters(roll, "etcd2", "etcd3", "etcd4"), "etcd_remove=etcd1")
                 .withLoad(loadOnStayingMembers(roll));
     }
 
@@ -168,10 +144,7 @@ final class SweepScenarios {
     private static Stage move(TestSite site) throws Exception {
         TestRoll roll = plain(site).withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
         roll.lead("etcd1");
-        return Stage.of(
-                        roll,
-                        () -> assertVoters(roll, "etcd2", "etcd3", "etcd4"),
-                        "etcd_remove=etcd1")
+        return Stage.of(roll, () -> assertVoters(roll, "etcd2", "etcd3", "etcd4"), "etcd_remove=etcd1")
                 .withLoad(loadOnStayingMembers(roll));
     }
 
@@ -209,9 +182,7 @@ final class SweepScenarios {
                             }
                         },
                         "etcd_certificates=" + files)
-                .withLoad(
-                        roll.load("sweep/")
-                                .tls(ClientPemFiles.mutual(both, old.client(), old.clientKey())));
+                .withLoad(roll.load("sweep/").tls(ClientPemFiles.mutual(both, old.client(), old.clientKey())));
     }
 
     private static Stage dropOldCa(TestSite site) throws Exception {
@@ -221,38 +192,27 @@ final class SweepScenarios {
         String folder = "etcd_certificates=" + files;
         run(roll, "etcd-renew-certificates", folder); // trusts both CAs
         run(roll, "etcd-renew-certificates", folder); // installs the certificates
-        return Stage.of(
-                        roll,
-                        () -> assertCertificates(roll, files),
-                        folder,
-                        "etcd_drop_old_authority=true")
-                .withLoad(
-                        roll.load("sweep/")
-                                .tls(ClientPemFiles.mutual(ca.ca(), ca.client(), ca.clientKey())));
+        return Stage.of(roll, () -> assertCertificates(roll, files), folder, "etcd_drop_old_authority=true")
+                .withLoad(roll.load("sweep/").tls(ClientPemFiles.mutual(ca.ca(), ca.client(), ca.clientKey())));
     }
 
     private static CertificateAuthority newCa(TestRoll roll, Path files) throws Exception {
         CertificateAuthority ca =
-                CertificateAuthority.create(
-                        roll.directory().resolve("new-ca"), KeyFormat.PKCS8, Clock.systemUTC());
+                CertificateAuthority.create(roll.directory().resolve("new-ca"), KeyFormat.PKCS8, Clock.systemUTC());
         RecoveryIT.issue(ca, roll.cluster().members(), files);
         return ca;
     }
 
     private static void assertCertificates(TestRoll roll, Path files) throws Exception {
         for (String host : roll.hosts()) {
-            assertThat(
-                            pem(roll, host, "ca.pem")
-                                    .equals(Files.readString(files.resolve("ca.pem")).strip()))
+            assertThat(pem(roll, host, "ca.pem")
+                            .equals(Files.readString(files.resolve("ca.pem")).strip()))
                     .as("%s trusts only the given CA", host)
                     .isTrue();
-            for (String name :
-                    List.of("server.pem", "server-key.pem", "peer.pem", "peer-key.pem")) {
-                assertThat(
-                                pem(roll, host, name)
-                                        .equals(
-                                                Files.readString(files.resolve(host).resolve(name))
-                                                        .strip()))
+            for (String name : List.of("server.pem", "server-key.pem", "peer.pem", "peer-key.pem")) {
+                assertThat(pem(roll, host, name)
+                                .equals(Files.readString(files.resolve(host).resolve(name))
+                                        .strip()))
                         .as("%s has the new %s", host, name)
                         .isTrue();
             }
@@ -268,45 +228,35 @@ final class SweepScenarios {
         exec(roll, roll.hosts(), HostRebootsIT.KERNEL);
         return Stage.of(
                 roll,
-                () ->
-                        exec(
-                                roll,
-                                roll.hosts(),
-                                "dpkg-query -W lab-kernel | grep -F 2.0 && test ! -e /run/reboot-required"));
+                () -> exec(
+                        roll,
+                        roll.hosts(),
+                        "dpkg-query -W lab-kernel | grep -F 2.0 && test ! -e /run/reboot-required"));
     }
 
     private static Stage defrag(TestSite site) throws Exception {
         TestRoll roll =
-                site.cluster(
-                        ClusterSpec.of(3, V3_6_14)
-                                .flag("quota-backend-bytes", Integer.toString(DefragIT.QUOTA)));
-        succeeds(
-                roll.host("etcd1")
-                        .exec(DefragIT.FILL, roll.cluster().members().getFirst().clientUrl()));
-        return Stage.of(
-                roll,
-                () -> {
-                    assertThat(etcdctl(roll, "alarm", "list")).isEmpty();
-                    assertThat(roll.cluster().status().members())
-                            .allSatisfy(member ->
-                                    assertThat(member.answer().orElseThrow().dbSize())
-                                            .as("database of " + member.member().name())
-                                            .isLessThan(DefragIT.QUOTA / 2));
-                });
+                site.cluster(ClusterSpec.of(3, V3_6_14).flag("quota-backend-bytes", Integer.toString(DefragIT.QUOTA)));
+        succeeds(roll.host("etcd1")
+                .exec(DefragIT.FILL, roll.cluster().members().getFirst().clientUrl()));
+        return Stage.of(roll, () -> {
+            assertThat(etcdctl(roll, "alarm", "list")).isEmpty();
+            assertThat(roll.cluster().status().members())
+                    .allSatisfy(
+                            member -> assertThat(member.answer().orElseThrow().dbSize())
+                                    .as("database of " + member.member().name())
+                                    .isLessThan(DefragIT.QUOTA / 2));
+        });
     }
 
     private static Stage tune(TestSite site) throws Exception {
         TestRoll roll = plain(site);
         return Stage.of(
                 roll,
-                () ->
-                        exec(
-                                roll,
-                                roll.hosts(),
-                                """
-                                journalctl -u etcd -o cat _PID="$(systemctl show -p MainPID --value etcd)" | grep '"starting an etcd server"' |
-                                  grep '"snapshot-count":5000' | grep '"heartbeat-interval":"150ms"'
-                                """),
+                () -> exec(roll, roll.hosts(), """
+                    journalctl -u etcd -o cat _PID="$(systemctl show -p MainPID --value etcd)" | grep '"starting an etcd server"' |
+                      grep '"snapshot-count":5000' | grep '"heartbeat-interval":"150ms"'
+                    """),
                 "{etcd_options: {snapshot-count: 5000}}",
                 "etcd_heartbeat=150",
                 "etcd_election=1500");
@@ -314,14 +264,11 @@ final class SweepScenarios {
 
     private static Stage restartChanged(TestSite site) throws Exception {
         TestRoll roll = plain(site);
-        exec(
-                roll,
-                roll.hosts(),
-                """
-                mkdir -p /etc/systemd/system/etcd.service.d
-                printf '[Service]\\nEnvironment=SWEEP=1\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
-                systemctl daemon-reload
-                """);
+        exec(roll, roll.hosts(), """
+            mkdir -p /etc/systemd/system/etcd.service.d
+            printf '[Service]\\nEnvironment=SWEEP=1\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
+            systemctl daemon-reload
+            """);
         return restarted(roll);
     }
 
@@ -333,20 +280,16 @@ final class SweepScenarios {
         Map<String, String> before = roll.processes();
         return Stage.of(
                 roll,
-                () ->
-                        assertThat(roll.processes())
-                                .allSatisfy((host, process) ->
-                                        assertThat(process)
-                                                .as("process on " + host)
-                                                .isNotEqualTo(before.get(host))),
+                () -> assertThat(roll.processes())
+                        .allSatisfy((host, process) ->
+                                assertThat(process).as("process on " + host).isNotEqualTo(before.get(host))),
                 variables);
     }
 
     private static Stage cleanUp(TestSite site) throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7_1));
         run(roll, DOWN_TO_3_6, archive(site, V3_6_14));
-        return Stage.of(
-                roll, () -> exec(roll, roll.hosts(), "test ! -e /usr/local/bin/etcd." + V3_7_1));
+        return Stage.of(roll, () -> exec(roll, roll.hosts(), "test ! -e /usr/local/bin/etcd." + V3_7_1));
     }
 
     private static Stage health(TestSite site) throws Exception {
@@ -368,20 +311,15 @@ final class SweepScenarios {
     }
 
     private static void run(TestRoll roll, String playbook, String variable) throws Exception {
-        succeeds(
-                roll.rappel(
-                        "run", Command.PLAYBOOKS.resolve(playbook + ".yml"), "-y", "-e", variable));
+        succeeds(roll.rappel("run", Command.PLAYBOOKS.resolve(playbook + ".yml"), "-y", "-e", variable));
     }
 
     private static void assertVoters(TestRoll roll, String... names) throws Exception {
         // The columns: id, status, name, peer URLs, client URLs, whether it is a learner.
-        assertThat(
-                        etcdctl(roll, "member", "list")
-                                .lines()
-                                .map(line -> line.split(", ", -1))
-                                .map(columns ->
-                                        columns[2]
-                                                + (columns[5].equals("true") ? " (learner)" : "")))
+        assertThat(etcdctl(roll, "member", "list")
+                        .lines()
+                        .map(line -> line.split(", ", -1))
+                        .map(columns -> columns[2] + (columns[5].equals("true") ? " (learner)" : "")))
                 .containsExactlyInAnyOrder(names);
     }
 
@@ -392,7 +330,9 @@ final class SweepScenarios {
     private static void exec(TestRoll roll, List<String> hosts, String script) throws Exception {
         for (String host : hosts) {
             LocalCommand.Result result = roll.host(host).exec(script);
-            assertThat(result.ok()).as("on %s: %s%n%s", host, script, result.err()).isTrue();
+            assertThat(result.ok())
+                    .as("on %s: %s%n%s", host, script, result.err())
+                    .isTrue();
         }
     }
 

@@ -17,21 +17,22 @@ final class SweepScenariosTest {
             assertThat(SweepScenarios.ALL.stream().map(SweepScenario::playbook).distinct())
                     .as("playbooks registered in SweepScenarios")
                     .containsExactlyInAnyOrderElementsOf(
-                            files.filter(file -> file.toString().endsWith(".yml")).toList());
+                            files.filter(file -> file.toString().endsWith(".yml"))
+                                    .toList());
         }
     }
 
     @Test
     void points_are_the_first_and_last_occurrence_of_each_act() throws IOException {
-        String events =
-                """
-                [{"event": "act_started", "play": 0, "task": 2, "host": "a", "title": "Snapshot"},
-                 {"event": "task_ended", "play": 0, "task": 2, "host": "a", "title": "Snapshot"},
-                 {"event": "act_ended", "play": 1, "host": "a", "title": "Restart"},
-                 {"event": "act_ended", "play": 1, "host": "b", "title": "Restart"},
-                 {"event": "act_ended", "play": 1, "host": "c", "title": "Restart"}]
-                """;
-        assertThat(SweepPoint.of(new ObjectMapper().readTree(events).valueStream().toList()))
+        String events = """
+            [{"event": "act_started", "play": 0, "task": 2, "host": "a", "title": "Snapshot"},
+             {"event": "task_ended", "play": 0, "task": 2, "host": "a", "title": "Snapshot"},
+             {"event": "act_ended", "play": 1, "host": "a", "title": "Restart"},
+             {"event": "act_ended", "play": 1, "host": "b", "title": "Restart"},
+             {"event": "act_ended", "play": 1, "host": "c", "title": "Restart"}]
+            """;
+        assertThat(SweepPoint.of(
+                        new ObjectMapper().readTree(events).valueStream().toList()))
                 .map(SweepPoint::toString)
                 .containsExactly(
                         "act_started 0.2.0 Snapshot []: , host 1",

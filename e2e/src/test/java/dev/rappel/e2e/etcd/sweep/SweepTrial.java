@@ -34,7 +34,7 @@ final class SweepTrial {
     private static final int WRITES_PER_SECOND = 10;
     private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(30);
     private static final int REFUSED = 4;
-private static final int STALE = 5;
+    private static final int STALE = 5;
 
     private final TestSite site;
     private final SweepScenario scenario;
@@ -45,8 +45,8 @@ private static final int STALE = 5;
     private List<JsonNode> lastRunEvents = List.of();
     private int interruptions;
 
-/** False where the playbook is rightly refused in the end, so that there is no end state to check. */
-private boolean completed = true;
+    /** False where the playbook is rightly refused in the end, so that there is no end state to check. */
+    private boolean completed = true;
 
     /** The run whose end state is expected: the playbook's, or its rollback. */
     private List<String> intended;
@@ -57,12 +57,7 @@ private boolean completed = true;
      * @param notes deviations that are no faults, such as a point that the run did not reach
      * @param events those of the run that completed the playbook
      */
-    record Result(
-            int interruptions,
-            long writes,
-            List<String> findings,
-            List<String> notes,
-            List<JsonNode> events) {}
+    record Result(int interruptions, long writes, List<String> findings, List<String> notes, List<JsonNode> events) {}
 
     SweepTrial(TestSite site, SweepScenario scenario) throws Exception {
         SweepChecks.removeLeftovers(site.hosts());
@@ -83,37 +78,31 @@ private boolean completed = true;
     Result play(List<SweepMove> moves, SweepMoment moment) throws Exception {
         List<String> original = intended;
         LoadReport report;
-        try (LoadClient client =
-                LoadClient.start(stage.load().threads(2, 0).perSecond(WRITES_PER_SECOND))) {
-            checks.verify(
-                    "run",
-                    () -> {
-                        if (SweepMove.AFTER_KILL.containsAll(moves)) {
-                            killAndContinue(moves, moment);
-                        } else {
-                            slip(moves, moment);
-                        }
-                    });
+        try (LoadClient client = LoadClient.start(stage.load().threads(2, 0).perSecond(WRITES_PER_SECOND))) {
+            checks.verify("run", () -> {
+                if (SweepMove.AFTER_KILL.containsAll(moves)) {
+                    killAndContinue(moves, moment);
+                } else {
+                    slip(moves, moment);
+                }
+            });
             awaitWrite(client);
             report = client.stop();
         }
         checks.verify(
                 "writes",
-                () ->
-                        assertThat(report.verdict())
-                                .as(
-                                        "%d of %d acknowledged writes lost",
-                                        report.lost().size(), report.writes().ok())
-                                .isEqualTo(LoadReport.Verdict.KEPT));
+                () -> assertThat(report.verdict())
+                        .as(
+                                "%d of %d acknowledged writes lost",
+                                report.lost().size(), report.writes().ok())
+                        .isEqualTo(LoadReport.Verdict.KEPT));
         checks.quorum();
         if (completed && checks.findings().isEmpty()) {
-            checks.verify(
-                    "end state", intended.equals(original) ? stage.done() : stage.rolledBack());
+            checks.verify("end state", intended.equals(original) ? stage.done() : stage.rolledBack());
             checks.secondPlan(intended);
             checks.cleanUp(site);
         }
-        return new Result(
-                interruptions, report.writes().ok(), checks.findings(), notes, lastRunEvents);
+        return new Result(interruptions, report.writes().ok(), checks.findings(), notes, lastRunEvents);
     }
 
     private void slip(List<SweepMove> slips, SweepMoment moment) throws Exception {
@@ -123,20 +112,21 @@ private boolean completed = true;
                 case TWO_CLUSTERS -> includeOtherCluster();
                 case PLAN_TWICE -> runPlanTwice();
                 case MEMBER_DIES -> loseMember(moment);
-                case RESUME, RUN_AGAIN, ROLLBACK ->
-                        throw new IllegalArgumentException("not a slip: " + slip);
+                case RESUME, RUN_AGAIN, ROLLBACK -> throw new IllegalArgumentException("not a slip: " + slip);
             }
         }
         if (scenario.has(Trait.OUTAGE) && slips.contains(SweepMove.ONE_HOST)) {
-// The limited restore has created a cluster of one. It serves, so it must not be overwritten.
-assertThat(operator.run(intended).exit()).as("exit code of the second restore").isEqualTo(REFUSED); completed = false;
-} else if (!slips.getLast().completesPlaybook()) {
+            // The limited restore has created a cluster of one. It serves, so it must not be overwritten.
+            assertThat(operator.run(intended).exit())
+                    .as("exit code of the second restore")
+                    .isEqualTo(REFUSED);
+            completed = false;
+        } else if (!slips.getLast().completesPlaybook()) {
             succeed(intended);
         }
     }
 
-    private void killAndContinue(List<SweepMove> continuations, SweepMoment moment)
-            throws Exception {
+    private void killAndContinue(List<SweepMove> continuations, SweepMoment moment) throws Exception {
         Iterator<SweepMove> remaining = continuations.iterator();
         List<String> command = intended;
         Optional<Outcome> killed = Optional.empty();
@@ -155,13 +145,12 @@ assertThat(operator.run(intended).exit()).as("exit code of the second restore").
             }
             SweepMove move = remaining.next();
             interruptions++;
-            notes.add(
-                    "killed at %s on %s (%s), then %s"
-                            .formatted(
-                                    reached.get().path("event").asText(),
-                                    reached.get().path("host").asText(),
-                                    reached.get().path("title").asText(),
-                                    move.word()));
+            notes.add("killed at %s on %s (%s), then %s"
+                    .formatted(
+                            reached.get().path("event").asText(),
+                            reached.get().path("host").asText(),
+                            reached.get().path("title").asText(),
+                            move.word()));
             Optional<List<String>> next = nextCommand(outcome, move);
             if (next.isEmpty()) {
                 notes.add("the run ended before it was killed");
@@ -184,17 +173,14 @@ assertThat(operator.run(intended).exit()).as("exit code of the second restore").
         assertThat(state).as(killed.toString()).isEqualTo("interrupted");
         Optional<List<String>> offered = status.next(move);
         if (offered.isEmpty()) {
-            assertThat(
-                            move == SweepMove.ROLLBACK
-                                    && killed.all("act_started").anyMatch(FaultMoment::disrupts))
+            assertThat(move == SweepMove.ROLLBACK && killed.all("act_started").anyMatch(FaultMoment::disrupts))
                     .as("a member was interrupted, and no rollback is offered")
                     .isFalse();
             notes.add(move.word() + " is not offered here; resumed instead");
         }
-        List<String> next =
-                offered.or(() -> status.next(SweepMove.RESUME)).orElseThrow().stream()
-                        .map(this::withInputs)
-                        .toList();
+        List<String> next = offered.or(() -> status.next(SweepMove.RESUME)).orElseThrow().stream()
+                .map(this::withInputs)
+                .toList();
         if (move == SweepMove.ROLLBACK && offered.isPresent()) {
             intended = next;
         }
@@ -217,21 +203,19 @@ assertThat(operator.run(intended).exit()).as("exit code of the second restore").
     }
 
     private void includeOtherCluster() throws Exception {
-        LabCluster other =
-                site.otherCluster(OTHER_CLUSTER_HOST, stage.roll().cluster().spec().version());
+        LabCluster other = site.otherCluster(
+                OTHER_CLUSTER_HOST, stage.roll().cluster().spec().version());
         other.settle(Duration.ofSeconds(60));
         List<LabHost> otherHost = List.of(site.host(OTHER_CLUSTER_HOST));
         assertThat(other.etcdctl("put", "other", "kept").ok()).isTrue();
         String before = Untouched.of(otherHost);
-        List<LabHost> hosts =
-                Stream.concat(checks.inventoryHosts(site).stream(), otherHost.stream()).toList();
-        Path mixed =
-                site.inventory(
-                        hosts, Files.createDirectory(stage.roll().directory().resolve("mixed")));
+        List<LabHost> hosts = Stream.concat(checks.inventoryHosts(site).stream(), otherHost.stream())
+                .toList();
+        Path mixed = site.inventory(
+                hosts, Files.createDirectory(stage.roll().directory().resolve("mixed")));
 
-        notes.add(
-                "the run on two clusters exited with "
-                        + operator.run(command("run", mixed)).exit());
+        notes.add("the run on two clusters exited with "
+                + operator.run(command("run", mixed)).exit());
 
         assertThat(other.etcdctl("get", "other", "--print-value-only").out().strip())
                 .as("data of the other cluster")
@@ -276,8 +260,7 @@ assertThat(operator.run(intended).exit()).as("exit code of the second restore").
 
     private List<String> command(String verb, Path inventory) {
         List<String> arguments =
-                new ArrayList<>(
-                        List.of(verb, scenario.playbook().toString(), "-i", inventory.toString()));
+                new ArrayList<>(List.of(verb, scenario.playbook().toString(), "-i", inventory.toString()));
         stage.variables().forEach(variable -> arguments.addAll(List.of("-e", variable)));
         return arguments;
     }

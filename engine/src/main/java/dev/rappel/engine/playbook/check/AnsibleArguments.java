@@ -19,104 +19,100 @@ public final class AnsibleArguments {
     private AnsibleArguments() {}
 
     /** Argument aliases of Ansible's modules. */
-    private static final Map<String, String> ALIASES =
-            Map.ofEntries(
-                    Map.entry("assert.msg", "fail_msg"),
-                    Map.entry("blockinfile.content", "block"),
-                    Map.entry("blockinfile.dest", "path"),
-                    Map.entry("blockinfile.destfile", "path"),
-                    Map.entry("blockinfile.name", "path"),
-                    Map.entry("file.dest", "path"),
-                    Map.entry("file.name", "path"),
-                    Map.entry("get_url.password", "url_password"),
-                    Map.entry("get_url.username", "url_username"),
-                    Map.entry("lineinfile.dest", "path"),
-                    Map.entry("lineinfile.destfile", "path"),
-                    Map.entry("lineinfile.name", "path"),
-                    Map.entry("lineinfile.regex", "regexp"),
-                    Map.entry("lineinfile.value", "line"),
-                    Map.entry("package.package", "name"),
-                    Map.entry("package.pkg", "name"),
-                    Map.entry("package.update-cache", "update_cache"),
-                    Map.entry("reboot.post_reboot_delay_sec", "post_reboot_delay"),
-                    Map.entry("reboot.pre_reboot_delay_sec", "pre_reboot_delay"),
-                    Map.entry("reboot.reboot_timeout_sec", "reboot_timeout"),
-                    Map.entry("stat.checksum", "checksum_algorithm"),
-                    Map.entry("stat.checksum_algo", "checksum_algorithm"),
-                    Map.entry("stat.dest", "path"),
-                    Map.entry("stat.name", "path"),
-                    Map.entry("sysctl.key", "name"),
-                    Map.entry("sysctl.val", "value"),
-                    Map.entry("systemd.service", "name"),
-                    Map.entry("systemd.unit", "name"),
-                    Map.entry("user.createhome", "create_home"),
-                    Map.entry("user.user", "name"));
+    private static final Map<String, String> ALIASES = Map.ofEntries(
+            Map.entry("assert.msg", "fail_msg"),
+            Map.entry("blockinfile.content", "block"),
+            Map.entry("blockinfile.dest", "path"),
+            Map.entry("blockinfile.destfile", "path"),
+            Map.entry("blockinfile.name", "path"),
+            Map.entry("file.dest", "path"),
+            Map.entry("file.name", "path"),
+            Map.entry("get_url.password", "url_password"),
+            Map.entry("get_url.username", "url_username"),
+            Map.entry("lineinfile.dest", "path"),
+            Map.entry("lineinfile.destfile", "path"),
+            Map.entry("lineinfile.name", "path"),
+            Map.entry("lineinfile.regex", "regexp"),
+            Map.entry("lineinfile.value", "line"),
+            Map.entry("package.package", "name"),
+            Map.entry("package.pkg", "name"),
+            Map.entry("package.update-cache", "update_cache"),
+            Map.entry("reboot.post_reboot_delay_sec", "post_reboot_delay"),
+            Map.entry("reboot.pre_reboot_delay_sec", "pre_reboot_delay"),
+            Map.entry("reboot.reboot_timeout_sec", "reboot_timeout"),
+            Map.entry("stat.checksum", "checksum_algorithm"),
+            Map.entry("stat.checksum_algo", "checksum_algorithm"),
+            Map.entry("stat.dest", "path"),
+            Map.entry("stat.name", "path"),
+            Map.entry("sysctl.key", "name"),
+            Map.entry("sysctl.val", "value"),
+            Map.entry("systemd.service", "name"),
+            Map.entry("systemd.unit", "name"),
+            Map.entry("user.createhome", "create_home"),
+            Map.entry("user.user", "name"));
 
     /** Ansible's synonyms for argument values. */
-    private static final Map<String, String> VALUES =
-            Map.of(
-                    "package.state=installed", "present",
-                    "package.state=removed", "absent");
+    private static final Map<String, String> VALUES = Map.of(
+            "package.state=installed", "present",
+            "package.state=removed", "absent");
 
     /** Arguments that have no effect in Rappel, regardless of their value. */
-    private static final Set<String> WITHOUT_EFFECT =
-            Set.of(
-                    "command.warn",
-                    "facts.filter",
-                    "facts.gather_subset",
-                    "facts.gather_timeout",
-                    "package.force_apt_get",
-                    "reboot.connect_timeout",
-                    "shell.warn");
+    private static final Set<String> WITHOUT_EFFECT = Set.of(
+            "command.warn",
+            "facts.filter",
+            "facts.gather_subset",
+            "facts.gather_timeout",
+            "package.force_apt_get",
+            "reboot.connect_timeout",
+            "shell.warn");
 
     /** Argument values that request Rappel's only behaviour and can be ignored. */
-    private static final Set<String> IMPLIED =
-            Set.of(
-                    "blockinfile.backup=false",
-                    "blockinfile.unsafe_writes=false",
-                    "copy.backup=false",
-                    "copy.decrypt=true",
-                    "copy.follow=false",
-                    "copy.local_follow=true",
-                    "copy.remote_src=false",
-                    "copy.unsafe_writes=false",
-                    "file.unsafe_writes=false",
-                    "get_url.backup=false",
-                    "get_url.force_basic_auth=true",
-                    "get_url.unsafe_writes=false",
-                    "get_url.use_proxy=true",
-                    "group.force=false",
-                    "group.local=false",
-                    "group.non_unique=false",
-                    "lineinfile.backup=false",
-                    "lineinfile.unsafe_writes=false",
-                    "package.allow_downgrade=true",
-                    "package.allow_unauthenticated=false",
-                    "package.autoremove=false",
-                    "package.disable_gpg_check=false",
-                    "package.force=false",
-                    "package.use=auto",
-                    "service.use=auto",
-                    "service.use=systemd",
-                    "stat.get_attributes=false",
-                    "stat.get_md5=false",
-                    "stat.get_mime=false",
-                    "systemd.daemon_reexec=false",
-                    "systemd.force=false",
-                    "systemd.no_block=false",
-                    "systemd.scope=system",
-                    "template.backup=false",
-                    "template.follow=false",
-                    "template.unsafe_writes=false",
-                    "unarchive.copy=true",
-                    "unarchive.keep_newer=false",
-                    "unarchive.list_files=false",
-                    "unarchive.remote_src=false",
-                    "unarchive.unsafe_writes=false",
-                    "user.force=false",
-                    "user.local=false",
-                    "user.move_home=false",
-                    "user.non_unique=false");
+    private static final Set<String> IMPLIED = Set.of(
+            "blockinfile.backup=false",
+            "blockinfile.unsafe_writes=false",
+            "copy.backup=false",
+            "copy.decrypt=true",
+            "copy.follow=false",
+            "copy.local_follow=true",
+            "copy.remote_src=false",
+            "copy.unsafe_writes=false",
+            "file.unsafe_writes=false",
+            "get_url.backup=false",
+            "get_url.force_basic_auth=true",
+            "get_url.unsafe_writes=false",
+            "get_url.use_proxy=true",
+            "group.force=false",
+            "group.local=false",
+            "group.non_unique=false",
+            "lineinfile.backup=false",
+            "lineinfile.unsafe_writes=false",
+            "package.allow_downgrade=true",
+            "package.allow_unauthenticated=false",
+            "package.autoremove=false",
+            "package.disable_gpg_check=false",
+            "package.force=false",
+            "package.use=auto",
+            "service.use=auto",
+            "service.use=systemd",
+            "stat.get_attributes=false",
+            "stat.get_md5=false",
+            "stat.get_mime=false",
+            "systemd.daemon_reexec=false",
+            "systemd.force=false",
+            "systemd.no_block=false",
+            "systemd.scope=system",
+            "template.backup=false",
+            "template.follow=false",
+            "template.unsafe_writes=false",
+            "unarchive.copy=true",
+            "unarchive.keep_newer=false",
+            "unarchive.list_files=false",
+            "unarchive.remote_src=false",
+            "unarchive.unsafe_writes=false",
+            "user.force=false",
+            "user.local=false",
+            "user.move_home=false",
+            "user.non_unique=false");
 
     /** Arguments that make {@code src} a path on the host, which Rappel calls {@code host_src}. */
     private static final Set<String> ON_HOST =
@@ -163,22 +159,18 @@ public final class AnsibleArguments {
      * left unchanged so that it gets reported.
      */
     public static YamlNode.Mapping translated(String module, YamlNode.Mapping given) {
-        boolean onHost =
-                given.entries().stream().anyMatch(e -> ON_HOST.contains(lookupKey(module, e)));
+        boolean onHost = given.entries().stream().anyMatch(e -> ON_HOST.contains(lookupKey(module, e)));
         List<YamlNode.Entry> entries = new ArrayList<>();
         for (YamlNode.Entry entry : given.entries()) {
             String name = entry.key().text();
             String said = lookupKey(module, entry);
-            if (WITHOUT_EFFECT.contains(module + "." + name)
-                    || IMPLIED.contains(said)
-                    || ON_HOST.contains(said)) {
+            if (WITHOUT_EFFECT.contains(module + "." + name) || IMPLIED.contains(said) || ON_HOST.contains(said)) {
                 continue;
             }
-            YamlNode.Scalar key =
-                    (onHost && name.equals("src") ? Optional.of("host_src") : name(module, name))
-                            .filter(own -> given.entry(own).isEmpty() && !has(entries, own))
-                            .map(own -> renamed(entry.key(), own))
-                            .orElse(entry.key());
+            YamlNode.Scalar key = (onHost && name.equals("src") ? Optional.of("host_src") : name(module, name))
+                    .filter(own -> given.entry(own).isEmpty() && !has(entries, own))
+                    .map(own -> renamed(entry.key(), own))
+                    .orElse(entry.key());
             String word = VALUES.get(lookupKey(module, new YamlNode.Entry(key, entry.value())));
             entries.add(
                     word != null && entry.value() instanceof YamlNode.Scalar scalar
@@ -186,10 +178,8 @@ public final class AnsibleArguments {
                             : new YamlNode.Entry(key, entry.value()));
         }
         if (module.equals("package") && onlyUpdatesCache(entries)) {
-            entries.add(
-                    new YamlNode.Entry(
-                            renamed(entries.getFirst().key(), "name"),
-                            new YamlNode.Sequence(List.of(), given.span())));
+            entries.add(new YamlNode.Entry(
+                    renamed(entries.getFirst().key(), "name"), new YamlNode.Sequence(List.of(), given.span())));
         }
         return new YamlNode.Mapping(entries, given.span());
     }
@@ -201,11 +191,9 @@ public final class AnsibleArguments {
     private static boolean onlyUpdatesCache(List<YamlNode.Entry> entries) {
         return (has(entries, "update_cache") || has(entries, "cache_valid_time"))
                 && entries.stream()
-                        .allMatch(e ->
-                                e.key()
-                                        .text()
-                                        .matches(
-                                                "update_cache|cache_valid_time|environment|lock_timeout|deadline"));
+                        .allMatch(e -> e.key()
+                                .text()
+                                .matches("update_cache|cache_valid_time|environment|lock_timeout|deadline"));
     }
 
     private static boolean has(List<YamlNode.Entry> entries, String name) {
@@ -238,12 +226,11 @@ public final class AnsibleArguments {
      * environment} where the module has an argument of that name.
      */
     public static boolean isBeside(YamlNode.Entry entry, Optional<ModuleSpec<?>> module) {
-        return module.filter(spec ->
-                        switch (entry.key().text()) {
-                            case "args" -> entry.value() instanceof YamlNode.Mapping;
-                            case "environment" -> spec.argument("environment").isPresent();
-                            default -> false;
-                        })
+        return module.filter(spec -> switch (entry.key().text()) {
+                    case "args" -> entry.value() instanceof YamlNode.Mapping;
+                    case "environment" -> spec.argument("environment").isPresent();
+                    default -> false;
+                })
                 .isPresent();
     }
 
@@ -252,8 +239,7 @@ public final class AnsibleArguments {
         List<YamlNode.Entry> all = new ArrayList<>(own.entries());
         for (YamlNode.Entry entry : beside) {
             List<YamlNode.Entry> more =
-                    entry.key().text().equals("args")
-                                    && entry.value() instanceof YamlNode.Mapping args
+                    entry.key().text().equals("args") && entry.value() instanceof YamlNode.Mapping args
                             ? args.entries()
                             : List.of(entry);
             more.stream().filter(e -> own.entry(e.key().text()).isEmpty()).forEach(all::add);

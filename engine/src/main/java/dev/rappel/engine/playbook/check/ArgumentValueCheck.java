@@ -47,13 +47,11 @@ public record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValu
     /** Returns the value to bind; for files and expressions, their source text. */
     private Optional<Value> value(String name, TemplatedValue input) {
         Value written = new Value.Text(input.span().text());
-        return switch (module.argument(name)
-                .map(DeclaredArgument::meaning)
-                .orElse(ArgumentTextKind.VALUE)) {
+        return switch (module.argument(name).map(DeclaredArgument::meaning).orElse(ArgumentTextKind.VALUE)) {
             case VALUE ->
-                    input instanceof TemplatedValue.Known(Value value, SourceSpan _)
-                            ? Optional.of(value)
-                            : Optional.empty();
+                input instanceof TemplatedValue.Known(Value value, SourceSpan _)
+                        ? Optional.of(value)
+                        : Optional.empty();
             case CONDITION -> Optional.of(new Value.ListValue(List.of(written)));
             case EXPRESSION, FILE, TEMPLATE -> Optional.of(written);
         };

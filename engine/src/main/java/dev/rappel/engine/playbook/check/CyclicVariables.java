@@ -51,8 +51,7 @@ final class CyclicVariables {
             definitions
                     .compile(variable)
                     .input()
-                    .ifPresent(input ->
-                            TemplatedValueEvaluator.names(input).forEach(n -> follow(n, path)));
+                    .ifPresent(input -> TemplatedValueEvaluator.names(input).forEach(n -> follow(n, path)));
             path.removeLast();
         }
         done.add(name);
@@ -72,25 +71,22 @@ final class CyclicVariables {
 
     private void report(List<InventoryVariable> cycle) {
         InventoryVariable first = cycle.getFirst();
-        Diagnostic diagnostic =
-                Diagnostic.error(
-                        PlaybookErrorCode.VARIABLE_CYCLE,
-                        cycle.size() == 1
-                                ? "`" + first.name() + "` refers to itself"
-                                : "`"
-                                        + first.name()
-                                        + "` refers to itself through "
-                                        + DiagnosticPhrases.list(
-                                                cycle.stream()
-                                                        .skip(1)
-                                                        .map(InventoryVariable::name)
-                                                        .toList()),
-                        first.span());
+        Diagnostic diagnostic = Diagnostic.error(
+                PlaybookErrorCode.VARIABLE_CYCLE,
+                cycle.size() == 1
+                        ? "`" + first.name() + "` refers to itself"
+                        : "`"
+                                + first.name()
+                                + "` refers to itself through "
+                                + DiagnosticPhrases.list(cycle.stream()
+                                        .skip(1)
+                                        .map(InventoryVariable::name)
+                                        .toList()),
+                first.span());
         for (InventoryVariable variable : cycle.subList(1, cycle.size())) {
             diagnostic = diagnostic.related(variable.span(), "part of the cycle");
         }
         problems.add(
-                diagnostic.help(
-                        "a variable cannot be defined in terms of itself: use another name for the result"));
+                diagnostic.help("a variable cannot be defined in terms of itself: use another name for the result"));
     }
 }

@@ -13,61 +13,47 @@ final class DisruptingCommand {
     private static final String END = "[ \\t]*(?:$|[;&|)<>#`\"']|\\d>)";
 
     /** Everything up to the name of a program: a separator, then keywords and wrappers. */
-    private static final String COMMAND_POSITION =
-            "(?m)(?:^|[;&|({`]|sh -\\w*c[ \\t]+[\"']?)[ \\t]*"
-                    + "(?:(?:if|then|else|do|!|exec|nohup|env|sudo|timeout \\w+|\\w+=\\S*)"
-                    + OPTIONS
-                    + BLANK
-                    + ")*"
-                    + DIRECTORY;
+    private static final String COMMAND_POSITION = "(?m)(?:^|[;&|({`]|sh -\\w*c[ \\t]+[\"']?)[ \\t]*"
+            + "(?:(?:if|then|else|do|!|exec|nohup|env|sudo|timeout \\w+|\\w+=\\S*)"
+            + OPTIONS
+            + BLANK
+            + ")*"
+            + DIRECTORY;
 
-    private static final Pattern SYSTEMCTL =
-            Pattern.compile(
-                    COMMAND_POSITION
-                            + "systemctl"
-                            + OPTIONS
-                            + BLANK
-                            + "(?:stop|kill|condrestart|(?:try-)?(?:reload-or-)?restart)"
-                            + OPTIONS
-                            + BLANK
-                            + "(?<unit>[^\\s;&|)]+)[^\\n;&|]*");
-    private static final Pattern SERVICE =
-            Pattern.compile(
-                    COMMAND_POSITION
-                            + "service"
-                            + BLANK
-                            + "(?<unit>\\{\\{.*?}}|\\S+)"
-                            + BLANK
-                            + "(?:stop|restart)"
-                            + END);
-    private static final Pattern SHUTDOWN =
-            Pattern.compile(
-                    COMMAND_POSITION
-                            + "(?:(?:systemctl"
-                            + OPTIONS
-                            + BLANK
-                            + ")?(?:reboot|poweroff|halt)"
-                            + OPTIONS
-                            + "(?: now)?"
-                            + END
-                            + "|shutdown"
-                            + OPTIONS
-                            + "(?:"
-                            + BLANK
-                            + "(?:now|[+\\d][\\d:]*)|"
-                            + END
-                            + "))");
+    private static final Pattern SYSTEMCTL = Pattern.compile(COMMAND_POSITION
+            + "systemctl"
+            + OPTIONS
+            + BLANK
+            + "(?:stop|kill|condrestart|(?:try-)?(?:reload-or-)?restart)"
+            + OPTIONS
+            + BLANK
+            + "(?<unit>[^\\s;&|)]+)[^\\n;&|]*");
+    private static final Pattern SERVICE = Pattern.compile(
+            COMMAND_POSITION + "service" + BLANK + "(?<unit>\\{\\{.*?}}|\\S+)" + BLANK + "(?:stop|restart)" + END);
+    private static final Pattern SHUTDOWN = Pattern.compile(COMMAND_POSITION
+            + "(?:(?:systemctl"
+            + OPTIONS
+            + BLANK
+            + ")?(?:reboot|poweroff|halt)"
+            + OPTIONS
+            + "(?: now)?"
+            + END
+            + "|shutdown"
+            + OPTIONS
+            + "(?:"
+            + BLANK
+            + "(?:now|[+\\d][\\d:]*)|"
+            + END
+            + "))");
 
     /** Options with which these programs leave the system's units running. */
-    private static final Pattern HARMLESS =
-            Pattern.compile(
-                    "(?:systemctl|reboot|shutdown).*\\s(?:--user|--help|--dry-run|--show|--host=\\S+|--machine=\\S+|-[ckw])(?![\\w-])");
+    private static final Pattern HARMLESS = Pattern.compile(
+            "(?:systemctl|reboot|shutdown).*\\s(?:--user|--help|--dry-run|--show|--host=\\S+|--machine=\\S+|-[ckw])(?![\\w-])");
 
     private static final Pattern COMMENT = Pattern.compile("(?m)(?:^|\\s)#.*");
 
     /** A quoted argument; group 1 is set if a shell runs it. */
-    private static final Pattern QUOTED =
-            Pattern.compile("(sh -\\w*c[ \\t]+)?(?:'[^'\\n]*'|\"[^\"\\n]*\")");
+    private static final Pattern QUOTED = Pattern.compile("(sh -\\w*c[ \\t]+)?(?:'[^'\\n]*'|\"[^\"\\n]*\")");
 
     private DisruptingCommand() {}
 
@@ -95,10 +81,9 @@ final class DisruptingCommand {
     /** Masks separators inside quotes, such as those of a pattern for grep. */
     private static String withoutQuotedText(String commandLine) {
         return QUOTED.matcher(commandLine)
-                .replaceAll(quoted ->
-                        Matcher.quoteReplacement(
-                                quoted.group(1) != null
-                                        ? quoted.group()
-                                        : quoted.group().replaceAll("[;&|(#]", "_")));
+                .replaceAll(quoted -> Matcher.quoteReplacement(
+                        quoted.group(1) != null
+                                ? quoted.group()
+                                : quoted.group().replaceAll("[;&|(#]", "_")));
     }
 }

@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 /** Detects Ansible's {@code a=1 b=2} argument syntax in a module's free-form string. */
 public final class KeyValueArgumentCheck {
     private static final Pattern KEYS = Pattern.compile("(?:^|\\s)([A-Za-z_][A-Za-z0-9_]*)=");
-    private static final Pattern QUOTED =
-            Pattern.compile("'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\\\.", Pattern.DOTALL);
+    private static final Pattern QUOTED = Pattern.compile("'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\\\.", Pattern.DOTALL);
 
     private KeyValueArgumentCheck() {}
 
@@ -31,16 +30,13 @@ public final class KeyValueArgumentCheck {
      *
      * @param name the module name as written
      */
-    public static Optional<Diagnostic> argument(
-            ModuleSpec<?> module, YamlNode.Scalar name, YamlNode.Scalar text) {
+    public static Optional<Diagnostic> argument(ModuleSpec<?> module, YamlNode.Scalar name, YamlNode.Scalar text) {
         String open = QUOTED.matcher(text.text()).replaceAll(m -> "-".repeat(m.end() - m.start()));
-        List<MatchResult> found =
-                KEYS.matcher(open)
-                        .results()
-                        .filter(m ->
-                                module.argument(m.group(1)).isPresent()
-                                        || instead(module, m.group(1)).isPresent())
-                        .toList();
+        List<MatchResult> found = KEYS.matcher(open)
+                .results()
+                .filter(m -> module.argument(m.group(1)).isPresent()
+                        || instead(module, m.group(1)).isPresent())
+                .toList();
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -51,24 +47,17 @@ public final class KeyValueArgumentCheck {
                 .filter(key -> module.argument(key).isPresent())
                 .forEach(keys::add);
         Optional<String> instead = instead(module, first.group(1));
-        return Optional.of(
-                Diagnostic.error(
-                                ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
-                                "`"
-                                        + first.group(1)
-                                        + "` would be passed to the command, not to `"
-                                        + name
-                                        + "`",
-                                EmbeddedPosition.of(text).span(first.start(1), first.end()))
-                        .help(
-                                instead.orElseGet(() ->
-                                        "write "
-                                                + DiagnosticPhrases.list(
-                                                        keys.stream().map(k -> k + ": …").toList())
-                                                + " under `"
-                                                + name
-                                                + ":`, one per line"))
-                        .help("if it belongs to the command itself, put it in quotes"));
+        return Optional.of(Diagnostic.error(
+                        ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
+                        "`" + first.group(1) + "` would be passed to the command, not to `" + name + "`",
+                        EmbeddedPosition.of(text).span(first.start(1), first.end()))
+                .help(instead.orElseGet(() -> "write "
+                        + DiagnosticPhrases.list(
+                                keys.stream().map(k -> k + ": …").toList())
+                        + " under `"
+                        + name
+                        + ":`, one per line"))
+                .help("if it belongs to the command itself, put it in quotes"));
     }
 
     private static Optional<String> instead(ModuleSpec<?> module, String key) {

@@ -98,20 +98,11 @@ public final class NameUseCheck {
                 .forEach(problems::add);
         List<Use> uses = new ArrayList<>();
         compiled.input()
-                .ifPresent(input ->
-                        TemplatedValueEvaluator.each(
-                                input,
-                                leaf ->
-                                        TemplatedValueEvaluator.names(leaf)
-                                                .forEach(n ->
-                                                        uses.add(
-                                                                new Use(
-                                                                        n,
-                                                                        leaf.span(),
-                                                                        use.task(),
-                                                                        use.guards(),
-                                                                        use.local(),
-                                                                        true)))));
+                .ifPresent(input -> TemplatedValueEvaluator.each(
+                        input,
+                        leaf -> TemplatedValueEvaluator.names(leaf)
+                                .forEach(n -> uses.add(
+                                        new Use(n, leaf.span(), use.task(), use.guards(), use.local(), true)))));
         return uses;
     }
 
@@ -162,11 +153,10 @@ public final class NameUseCheck {
             return;
         }
         for (Use use : uses) {
-            List<String> undefinedOn =
-                    known.lacking().stream()
-                            .filter(i -> use.needed() && !isGuarded(use, hosts.get(i)))
-                            .map(i -> hosts.get(i).name())
-                            .toList();
+            List<String> undefinedOn = known.lacking().stream()
+                    .filter(i -> use.needed() && !isGuarded(use, hosts.get(i)))
+                    .map(i -> hosts.get(i).name())
+                    .toList();
             if (!undefinedOn.isEmpty()) {
                 problems.add(notEverywhere(use, undefinedOn, known));
                 return;
@@ -181,50 +171,41 @@ public final class NameUseCheck {
         NameBindings bindings = names.bindings(host, use.local(), setByTasks.later());
         return use.guards().stream()
                 .map(g -> g.evaluate(bindings))
-                .anyMatch(o ->
-                        o instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _))
-                                && !truth);
+                .anyMatch(o -> o instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)) && !truth);
     }
 
     private static Diagnostic encrypted(InventoryVariable variable, Use use) {
         return Diagnostic.error(
-                        YamlErrorCode.VAULT,
-                        "`" + variable.name() + "` is encrypted with ansible-vault",
-                        use.place())
+                        YamlErrorCode.VAULT, "`" + variable.name() + "` is encrypted with ansible-vault", use.place())
                 .label("used here")
                 .related(variable.span(), "encrypted here")
-                .help(
-                        "put the decrypted value, marked `!secret`, in a file that only you can read, and pass it with `-e @FILE`");
+                .help("put the decrypted value, marked `!secret`, in a file that only you can read, and pass it with"
+                        + " `-e @FILE`");
     }
 
     private static Diagnostic tooEarly(Use use, VariablesSetByTasks.Set set) {
-        return Diagnostic.error(
-                        PlaybookErrorCode.USED_TOO_EARLY,
-                        "`" + use.name() + "` has no value yet",
-                        use.place())
+        return Diagnostic.error(PlaybookErrorCode.USED_TOO_EARLY, "`" + use.name() + "` has no value yet", use.place())
                 .label("used before it is set")
                 .related(set.place(), "set by this task")
                 .help("move this task after the one that sets it");
     }
 
     private Diagnostic notEverywhere(Use use, List<String> undefinedOn, Defined known) {
-        Diagnostic diagnostic =
-                Diagnostic.error(
-                        PlaybookErrorCode.NOT_ON_EVERY_HOST,
-                        "`"
-                                + use.name()
-                                + "` is not defined for "
-                                + DiagnosticPhrases.hosts(undefinedOn.size())
-                                + " of "
-                                + hosts.size(),
-                        use.place());
+        Diagnostic diagnostic = Diagnostic.error(
+                PlaybookErrorCode.NOT_ON_EVERY_HOST,
+                "`"
+                        + use.name()
+                        + "` is not defined for "
+                        + DiagnosticPhrases.hosts(undefinedOn.size())
+                        + " of "
+                        + hosts.size(),
+                use.place());
         InventoryVariable one = known.variables().iterator().next();
         return diagnostic
                 .related(one.span(), "defined here for other hosts")
                 .note("undefined on: " + DiagnosticPhrases.list(undefinedOn))
-                .help(
-                        "define it for all of them in `group_vars`, give it a default in"
-                                + " the play's `defaults`, or skip these hosts with `when`");
+                .help("define it for all of them in `group_vars`, give it a default in"
+                        + " the play's `defaults`, or skip these hosts with `when`");
     }
 
     private void check(Settled settled) {
@@ -241,21 +222,12 @@ public final class NameUseCheck {
         }
         List<String> wrong = new ArrayList<>();
         for (Host host : different.values()) {
-            if (isGuarded(
-                    new Use(
-                            "",
-                            filled.span(),
-                            settled.task(),
-                            settled.guards(),
-                            settled.local(),
-                            true),
-                    host)) {
+            if (isGuarded(new Use("", filled.span(), settled.task(), settled.guards(), settled.local(), true), host)) {
                 continue;
             }
             NameBindings bindings = names.bindings(host, settled.local(), setByTasks.later());
             boolean lacks =
-                    filled.template().names().stream()
-                            .anyMatch(n -> bindings.find(n) instanceof NameBindings.Absent);
+                    filled.template().names().stream().anyMatch(n -> bindings.find(n) instanceof NameBindings.Absent);
             if (!lacks
                     && TemplatedValueEvaluator.evaluate(filled, bindings)
                             instanceof EvaluationResult.Failed(Diagnostic diagnostic)) {
@@ -264,16 +236,12 @@ public final class NameUseCheck {
             }
         }
         if (!diagnostics.isEmpty()) {
-            Diagnostic noted =
-                    diagnostics.iterator().next().note("on " + DiagnosticPhrases.list(wrong));
+            Diagnostic noted = diagnostics.iterator().next().note("on " + DiagnosticPhrases.list(wrong));
             Optional<VariableLayers> first = first(wrong);
             for (String name : filled.template().names()) {
                 Optional<VariableLayers.Definition> definition = first.flatMap(v -> v.find(name));
                 if (definition.isPresent()) {
-                    noted =
-                            noted.related(
-                                    definition.get().variable().span(),
-                                    "`" + name + "` is defined here");
+                    noted = noted.related(definition.get().variable().span(), "`" + name + "` is defined here");
                 }
             }
             problems.add(noted);
@@ -294,9 +262,8 @@ public final class NameUseCheck {
         List<Object> key = new ArrayList<>();
         for (String name : filled.template().names()) {
             Optional<VariableLayers.Definition> definition = vars.get(host).find(name);
-            boolean plain =
-                    definition.isPresent()
-                            && TemplatedVariables.isPlain(definition.get().variable().value());
+            boolean plain = definition.isPresent()
+                    && TemplatedVariables.isPlain(definition.get().variable().value());
             if (definition.isPresent() && !plain) {
                 return List.of(host);
             }
@@ -311,7 +278,7 @@ public final class NameUseCheck {
                 || wanted == ValueType.Simple.ANY
                 || wanted == ValueType.Simple.PATH
                 || filled.template().names().stream()
-                        .anyMatch(
-                                n -> n.equals(BuiltInNames.ITEM) || setByTasks.find(n).isPresent());
+                        .anyMatch(n -> n.equals(BuiltInNames.ITEM)
+                                || setByTasks.find(n).isPresent());
     }
 }

@@ -35,11 +35,7 @@ public final class NameUses {
             boolean needed) {}
 
     /** A template whose value is type-checked on each host where it is known at load time. */
-    record Settled(
-            TemplatedValue input,
-            int task,
-            List<Expression> guards,
-            List<VariableLayers.Layer> local) {}
+    record Settled(TemplatedValue input, int task, List<Expression> guards, List<VariableLayers.Layer> local) {}
 
     /** The context of a reference within a play. */
     public record From(int task, List<Expression> guards, List<VariableLayers.Layer> local) {
@@ -68,10 +64,7 @@ public final class NameUses {
      * @param guards the preceding conditions; this one is appended
      */
     public void addCondition(
-            Expression condition,
-            int task,
-            List<Expression> guards,
-            List<VariableLayers.Layer> local) {
+            Expression condition, int task, List<Expression> guards, List<VariableLayers.Layer> local) {
         use(condition, new From(task, List.copyOf(guards), local));
         guards.add(condition);
     }
@@ -81,13 +74,11 @@ public final class NameUses {
         boolean needed = !(input instanceof TemplatedValue.Fallback);
         TemplatedValueEvaluator.each(
                 input, leaf -> use(TemplatedValueEvaluator.names(leaf), leaf.span(), from, needed));
-        TemplatedValueEvaluator.each(
-                input,
-                leaf -> {
-                    if (leaf instanceof TemplatedValue.Filled) {
-                        settled.add(new Settled(leaf, from.task(), from.guards(), from.local()));
-                    }
-                });
+        TemplatedValueEvaluator.each(input, leaf -> {
+            if (leaf instanceof TemplatedValue.Filled) {
+                settled.add(new Settled(leaf, from.task(), from.guards(), from.local()));
+            }
+        });
     }
 
     private static boolean isLocal(String name, From from) {

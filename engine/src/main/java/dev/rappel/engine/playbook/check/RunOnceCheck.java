@@ -84,14 +84,12 @@ public final class RunOnceCheck {
         long eligible = answers.values().stream().filter(a -> a != Answer.NO).count();
         int batches = batches();
         if (batches > 1 && eligible > 1) {
-            problems.add(
-                    Diagnostic.warning(
-                                    PlaybookErrorCode.NOT_ONCE,
-                                    "with `serial`, `run_once` runs the task once per batch",
-                                    runOnce)
-                            .label("up to " + batches + " times here")
-                            .help(
-                                    "to run it exactly once, move the task to a separate play before or after this one"));
+            problems.add(Diagnostic.warning(
+                            PlaybookErrorCode.NOT_ONCE,
+                            "with `serial`, `run_once` runs the task once per batch",
+                            runOnce)
+                    .label("up to " + batches + " times here")
+                    .help("to run it exactly once, move the task to a separate play before or after this one"));
         }
     }
 
@@ -107,58 +105,41 @@ public final class RunOnceCheck {
 
     private void checkFirstHostCondition(Task task, Map<Host, Answer> answers, SourceSpan runOnce) {
         // Hosts excluded by a conditional include do not count when choosing the first host.
-        List<Host> included = hosts.stream().filter(host -> isIncluded(task, host)).toList();
+        List<Host> included =
+                hosts.stream().filter(host -> isIncluded(task, host)).toList();
         if (included.size() < 2) {
             return;
         }
         Host first = included.getFirst();
-        List<String> others =
-                included.stream()
-                        .filter(host -> answers.get(host) == Answer.YES)
-                        .map(Host::name)
-                        .toList();
-        Diagnostic warning =
-                Diagnostic.warning(
-                        PlaybookErrorCode.NOT_ONCE,
-                        "`run_once` evaluates `when` only on the first host",
-                        runOnce);
+        List<String> others = included.stream()
+                .filter(host -> answers.get(host) == Answer.YES)
+                .map(Host::name)
+                .toList();
+        Diagnostic warning = Diagnostic.warning(
+                PlaybookErrorCode.NOT_ONCE, "`run_once` evaluates `when` only on the first host", runOnce);
         if (answers.get(first) == Answer.NO && !others.isEmpty()) {
-            problems.add(
-                    warning.label("this task will not run")
-                            .related(
-                                    task.when().getFirst().span(),
-                                    "false on `" + first.name() + "`, the first host")
-                            .note("it is true on " + DiagnosticPhrases.list(others))
-                            .help("remove `run_once`: `when` already selects the host"));
+            problems.add(warning.label("this task will not run")
+                    .related(task.when().getFirst().span(), "false on `" + first.name() + "`, the first host")
+                    .note("it is true on " + DiagnosticPhrases.list(others))
+                    .help("remove `run_once`: `when` already selects the host"));
         } else if (answers.get(first) == Answer.LATER) {
             differing(task)
-                    .ifPresent(name ->
-                            problems.add(
-                                    warning.note(
-                                                    "`"
-                                                            + name
-                                                            + "` is registered per host and may differ; only the value on `"
-                                                            + first.name()
-                                                            + "` is used")
-                                            .help(
-                                                    "remove `run_once` to evaluate the condition on each host")));
+                    .ifPresent(name -> problems.add(warning.note("`"
+                                    + name
+                                    + "` is registered per host and may differ; only the value on `"
+                                    + first.name()
+                                    + "` is used")
+                            .help("remove `run_once` to evaluate the condition on each host")));
         }
     }
 
     private boolean isIncluded(Task task, Host host) {
-        return task.includes().stream()
-                .allMatch(include -> {
-                    NameBindings bindings =
-                            names.bindings(host, include.vars(), setByTasks.later());
-                    return include.when().stream()
-                            .map(condition -> condition.evaluate(bindings))
-                            .noneMatch(o ->
-                                    o
-                                                    instanceof
-                                                    EvaluationResult.Known(
-                                                            Value.Bool(boolean truth, var _))
-                                            && !truth);
-                });
+        return task.includes().stream().allMatch(include -> {
+            NameBindings bindings = names.bindings(host, include.vars(), setByTasks.later());
+            return include.when().stream()
+                    .map(condition -> condition.evaluate(bindings))
+                    .noneMatch(o -> o instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)) && !truth);
+        });
     }
 
     /** Returns a variable in the condition that is registered per host. */

@@ -17,9 +17,8 @@ public final class UnguardedCommandCheck {
     private static final String DISRUPTS = "disrupts";
     private static final List<String> COMMAND = List.of("cmd", "argv");
 
-    private static final Pattern INTERRUPTS =
-            Pattern.compile(
-                    "(?<![\\w/.-])(?:/\\S*bin/)?(?:(?:try-|force-|reload-or-)?restart|stop|stop_app|reboot|shutdown|poweroff)(?![\\w/.=-])");
+    private static final Pattern INTERRUPTS = Pattern.compile(
+            "(?<![\\w/.-])(?:/\\S*bin/)?(?:(?:try-|force-|reload-or-)?restart|stop|stop_app|reboot|shutdown|poweroff)(?![\\w/.=-])");
 
     private final DiagnosticCollector problems;
 
@@ -36,26 +35,18 @@ public final class UnguardedCommandCheck {
             TemplatedValue command = task.arguments().get(name);
             if (command != null) {
                 plainTarget(command)
-                        .ifPresent(target ->
-                                problems.add(
-                                        Diagnostic.warning(
-                                                        PlaybookErrorCode.UNDECLARED_DISRUPTION,
-                                                        "this command interrupts "
-                                                                + (target.equals("host")
-                                                                        ? "the host"
-                                                                        : "a service")
-                                                                + " without a guard",
-                                                        command.span())
-                                                .label(
-                                                        "nothing checks that a cluster keeps its quorum")
-                                                .help(
-                                                        "add `disrupts: "
-                                                                + target
-                                                                + "`, or use the `"
-                                                                + (target.equals("host")
-                                                                        ? "reboot"
-                                                                        : "systemd")
-                                                                + "` module")));
+                        .ifPresent(target -> problems.add(Diagnostic.warning(
+                                        PlaybookErrorCode.UNDECLARED_DISRUPTION,
+                                        "this command interrupts "
+                                                + (target.equals("host") ? "the host" : "a service")
+                                                + " without a guard",
+                                        command.span())
+                                .label("nothing checks that a cluster keeps its quorum")
+                                .help("add `disrupts: "
+                                        + target
+                                        + "`, or use the `"
+                                        + (target.equals("host") ? "reboot" : "systemd")
+                                        + "` module")));
             }
         }
     }
@@ -82,15 +73,12 @@ public final class UnguardedCommandCheck {
                 .filter(command -> !takesDisrupts(task) || plainTarget(command).isEmpty())
                 .filter(command -> INTERRUPTS.matcher(command.span().text()).find())
                 .findFirst()
-                .ifPresent(command ->
-                        problems.add(
-                                Diagnostic.warning(
-                                                PlaybookErrorCode.STRATEGY,
-                                                "the play's `guard` does not run before this command",
-                                                command.span())
-                                        .label("this appears to interrupt a service")
-                                        .help(
-                                                "add `disrupts: UNIT` or `disrupts: host`, or use `systemd` or `reboot`")));
+                .ifPresent(command -> problems.add(Diagnostic.warning(
+                                PlaybookErrorCode.STRATEGY,
+                                "the play's `guard` does not run before this command",
+                                command.span())
+                        .label("this appears to interrupt a service")
+                        .help("add `disrupts: UNIT` or `disrupts: host`, or use `systemd` or `reboot`")));
     }
 
     private static boolean isReadOnly(Task task) {

@@ -16,31 +16,24 @@ public final class VariableNameRules {
     /** Reports an invalid or reserved name. */
     public static boolean check(YamlNode.Scalar name, String what, DiagnosticCollector problems) {
         if (name.text().contains("{{")) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                    "a name cannot contain `{{…}}`",
-                                    name.span())
-                            .note("names are resolved before any variable has a value")
-                            .help("use a literal name"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT, "a name cannot contain `{{…}}`", name.span())
+                    .note("names are resolved before any variable has a value")
+                    .help("use a literal name"));
             return false;
         }
         if (!NAME.matcher(name.text()).matches()) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.BAD_NAME,
-                                    "expressions cannot refer to " + what + ": `" + name + "`",
-                                    name.span())
-                            .help("use letters, digits and `_`, and do not begin with a digit"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.BAD_NAME,
+                            "expressions cannot refer to " + what + ": `" + name + "`",
+                            name.span())
+                    .help("use letters, digits and `_`, and do not begin with a digit"));
             return false;
         }
         if (BuiltInNames.RESERVED.contains(name.text())) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.RESERVED_NAME,
-                                    "`" + name + "` is a built-in variable",
-                                    name.span())
-                            .help("choose another name"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.RESERVED_NAME, "`" + name + "` is a built-in variable", name.span())
+                    .help("choose another name"));
             return false;
         }
         return true;

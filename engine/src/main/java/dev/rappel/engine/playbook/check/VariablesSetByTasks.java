@@ -44,8 +44,7 @@ public final class VariablesSetByTasks {
         this.problems = problems;
     }
 
-    public static VariablesSetByTasks of(
-            List<TaskDraft> tasks, Modules modules, DiagnosticCollector problems) {
+    public static VariablesSetByTasks of(List<TaskDraft> tasks, Modules modules, DiagnosticCollector problems) {
         VariablesSetByTasks set = new VariablesSetByTasks(modules, problems);
         for (int i = 0; i < tasks.size(); i++) {
             set.add(tasks.get(i).node(), i);
@@ -56,15 +55,10 @@ public final class VariablesSetByTasks {
     /** Inherits the variables set by earlier plays, as Ansible does. */
     public void startWith(VariablesSetByTasks earlier) {
         registeredByEachHost.addAll(earlier.registeredByEachHost);
-        earlier.names.forEach((name, set) ->
-                names.merge(
-                        name,
-                        new Set(set.type(), BEFORE, set.place()),
-                        (own, before) ->
-                                new Set(
-                                        TypeInference.join(own.type(), before.type()),
-                                        BEFORE,
-                                        own.place())));
+        earlier.names.forEach((name, set) -> names.merge(
+                name,
+                new Set(set.type(), BEFORE, set.place()),
+                (own, before) -> new Set(TypeInference.join(own.type(), before.type()), BEFORE, own.place())));
     }
 
     private void add(YamlNode.Mapping task, int number) {
@@ -75,24 +69,21 @@ public final class VariablesSetByTasks {
             }
             Optional<ModuleSpec<?>> found = modules.find(entry.key().text());
             module = module.or(() -> found);
-            if (found.flatMap(ModuleSpec::anyName).isPresent()
-                    && entry.value() instanceof YamlNode.Scalar pairs) {
+            if (found.flatMap(ModuleSpec::anyName).isPresent() && entry.value() instanceof YamlNode.Scalar pairs) {
                 // The key=value syntax is reported elsewhere; still declare the names to avoid
                 // follow-up errors.
                 KeyValueArgumentCheck.keys(pairs.text()).stream()
                         .map(k -> new YamlNode.Scalar(k, pairs.style(), false, pairs.span()))
                         .forEach(k -> put(k, ValueType.Simple.ANY, number));
             }
-            if (found.flatMap(ModuleSpec::anyName).isPresent()
-                    && entry.value() instanceof YamlNode.Mapping given) {
+            if (found.flatMap(ModuleSpec::anyName).isPresent() && entry.value() instanceof YamlNode.Mapping given) {
                 ModuleSpec<?> spec = found.get();
                 given.entries().stream()
                         .filter(e -> spec.argument(e.key().text()).isEmpty())
                         .forEach(e -> put(e.key(), ValueType.Simple.ANY, number));
             }
         }
-        ValueType result =
-                module.<ValueType>map(ModuleSpec::resultType).orElse(ValueType.Simple.ANY);
+        ValueType result = module.<ValueType>map(ModuleSpec::resultType).orElse(ValueType.Simple.ANY);
         ValueType registered = TaskKeywords.loops(task) ? inLoop(result) : result;
         task.entry("register")
                 .map(YamlNode.Entry::value)
@@ -145,17 +136,15 @@ public final class VariablesSetByTasks {
      * before a run.
      */
     NameBindings later() {
-        return name ->
-                names.containsKey(name) || name.equals(BuiltInNames.ITEM) || name.indexOf('.') > 0
-                        ? new NameBindings.Unknown()
-                        : new NameBindings.Absent();
+        return name -> names.containsKey(name) || name.equals(BuiltInNames.ITEM) || name.indexOf('.') > 0
+                ? new NameBindings.Unknown()
+                : new NameBindings.Absent();
     }
 
     /** Returns all variables with their types. */
     public List<NameScope.Declared> declared() {
         List<NameScope.Declared> declared = new ArrayList<>();
-        names.forEach((name, set) ->
-                declared.add(new NameScope.Declared(name, set.type(), Optional.of(set.place()))));
+        names.forEach((name, set) -> declared.add(new NameScope.Declared(name, set.type(), Optional.of(set.place()))));
         return declared;
     }
 
@@ -163,12 +152,11 @@ public final class VariablesSetByTasks {
     public void checkAgainst(java.util.Set<String> namespaces) {
         names.forEach((name, set) -> {
             if (namespaces.contains(name)) {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.RESERVED_NAME,
-                                        "`" + name + "` is reserved for a module's facts",
-                                        set.place())
-                                .help("choose another name"));
+                problems.add(Diagnostic.error(
+                                PlaybookErrorCode.RESERVED_NAME,
+                                "`" + name + "` is reserved for a module's facts",
+                                set.place())
+                        .help("choose another name"));
             }
         });
     }

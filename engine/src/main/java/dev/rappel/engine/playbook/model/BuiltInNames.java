@@ -15,13 +15,12 @@ public final class BuiltInNames {
 
     private static final ValueType TEXTS = new ValueType.ListType(ValueType.Simple.TEXT);
 
-    private static final List<NameScope.Declared> NAMES =
-            List.of(
-                    declared("inventory_hostname", ValueType.Simple.TEXT),
-                    declared("inventory_hostname_short", ValueType.Simple.TEXT),
-                    declared("group_names", TEXTS),
-                    declared(GROUPS, new ValueType.Table(TEXTS)),
-                    declared("playbook_dir", ValueType.Simple.TEXT));
+    private static final List<NameScope.Declared> NAMES = List.of(
+            declared("inventory_hostname", ValueType.Simple.TEXT),
+            declared("inventory_hostname_short", ValueType.Simple.TEXT),
+            declared("group_names", TEXTS),
+            declared(GROUPS, new ValueType.Table(TEXTS)),
+            declared("playbook_dir", ValueType.Simple.TEXT));
 
     private BuiltInNames() {}
 
@@ -34,13 +33,6 @@ public final class BuiltInNames {
     }
 
     /** Names that user variables must not have. */
-    public static final Set<String> RESERVED =
-            Set.of(
-                    "inventory_hostname",
-                    "inventory_hostname_short",
-                    "group_names",
-                    GROUPS,
-                    "hostvars",
-                    "playbook_dir",
-                    ITEM);
+    public static final Set<String> RESERVED = Set.of(
+            "inventory_hostname", "inventory_hostname_short", "group_names", GROUPS, "hostvars", "playbook_dir", ITEM);
 }

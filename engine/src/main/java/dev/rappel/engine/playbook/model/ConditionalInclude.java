@@ -12,8 +12,7 @@ import java.util.List;
  * @param when conditions that must all be true; at least one
  * @param vars variables of this and enclosing includes, highest precedence last
  */
-public record ConditionalInclude(
-        String id, List<Expression> when, List<VariableLayers.Layer> vars) {
+public record ConditionalInclude(String id, List<Expression> when, List<VariableLayers.Layer> vars) {
     public ConditionalInclude {
         when = List.copyOf(when);
         vars = List.copyOf(vars);

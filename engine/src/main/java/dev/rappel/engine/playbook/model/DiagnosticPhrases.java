@@ -36,17 +36,18 @@ public final class DiagnosticPhrases {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalar.span();
             case YamlNode.Sequence list ->
-                    list.items().isEmpty() ? list.span() : begin(list.items().getFirst());
+                list.items().isEmpty() ? list.span() : begin(list.items().getFirst());
             case YamlNode.Mapping mapping ->
-                    mapping.entries().isEmpty()
-                            ? mapping.span()
-                            : mapping.entries().getFirst().key().span();
+                mapping.entries().isEmpty()
+                        ? mapping.span()
+                        : mapping.entries().getFirst().key().span();
         };
     }
 
     /** Formats names as {@code `a`, `b` and 7 more}. */
     public static String list(Collection<String> names) {
-        List<String> shown = names.stream().limit(MAX_NAMES).map(n -> "`" + n + "`").toList();
+        List<String> shown =
+                names.stream().limit(MAX_NAMES).map(n -> "`" + n + "`").toList();
         int more = names.size() - shown.size();
         if (more > 0) {
             return String.join(", ", shown) + " and " + more + " more";

@@ -65,15 +65,14 @@ final class HostBindings implements NameBindings {
             return value(given);
         }
         Optional<VariableLayers.Definition> definition = vars.find(name);
-        if (definition.filter(d -> d.origin().kind() == VariableOrigin.Kind.INCLUDE).isPresent()) {
+        if (definition
+                .filter(d -> d.origin().kind() == VariableOrigin.Kind.INCLUDE)
+                .isPresent()) {
             return value(definition.get().variable());
         }
         Bound earlier = seen.find(name);
         if (earlier instanceof Known(Value runtimeValue)) {
-            Value value =
-                    definitions.secrets().contains(name)
-                            ? new Value.Secret(runtimeValue)
-                            : runtimeValue;
+            Value value = definitions.secrets().contains(name) ? new Value.Secret(runtimeValue) : runtimeValue;
             SecretTexts.maskSecrets(value, mask);
             return new Known(value);
         }
@@ -83,9 +82,7 @@ final class HostBindings implements NameBindings {
         if (definition.isPresent()) {
             return value(definition.get().variable());
         }
-        return name.equals(BuiltInNames.GROUPS) && groups.isPresent()
-                ? new Known(groups.get())
-                : new Absent();
+        return name.equals(BuiltInNames.GROUPS) && groups.isPresent() ? new Known(groups.get()) : new Absent();
     }
 
     private Bound value(InventoryVariable variable) {

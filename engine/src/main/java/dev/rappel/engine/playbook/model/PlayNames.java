@@ -73,10 +73,9 @@ public final class PlayNames {
     /** The {@code ansible_host}, or else the name, of each host that a valid pattern selects. */
     SequencedMap<String, String> addresses(String pattern, SourceSpan span) {
         DiagnosticCollector ignored = new DiagnosticCollector();
-        List<Host> selected =
-                HostPattern.parse(pattern, TextPositions.whole(span), ignored)
-                        .flatMap(parsed -> inventory.map(all -> parsed.select(all, ignored)))
-                        .orElse(List.of());
+        List<Host> selected = HostPattern.parse(pattern, TextPositions.whole(span), ignored)
+                .flatMap(parsed -> inventory.map(all -> parsed.select(all, ignored)))
+                .orElse(List.of());
         SequencedMap<String, String> addresses = new LinkedHashMap<>();
         for (Host host : selected) {
             addresses.put(
@@ -133,8 +132,7 @@ public final class PlayNames {
      *
      * @param mask receives each secret value as it is resolved
      */
-    public NameBindings bindings(
-            Host host, List<VariableLayers.Layer> task, NameBindings seen, Consumer<String> mask) {
+    public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen, Consumer<String> mask) {
         VariableLayers vars = vars(host);
         for (VariableLayers.Layer layer : task) {
             vars = vars.with(layer);

@@ -34,8 +34,7 @@ public final class ScopeBuilder {
 
     private final Map<String, ValueType> types = new LinkedHashMap<>();
     private final Map<String, SourceSpan> places = new LinkedHashMap<>();
-    private final Set<VariableLayers.Layer> seen =
-            Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<VariableLayers.Layer> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
     public ScopeBuilder(Set<String> secrets) {
         this.secrets = secrets;
@@ -43,12 +42,11 @@ public final class ScopeBuilder {
 
     /** Adds a host's variables. Layers shared between hosts are processed once. */
     public void inventory(VariableLayers vars) {
-        vars.layers()
-                .forEach(layer -> {
-                    if (seen.add(layer)) {
-                        layer.variables().values().forEach(this::add);
-                    }
-                });
+        vars.layers().forEach(layer -> {
+            if (seen.add(layer)) {
+                layer.variables().values().forEach(this::add);
+            }
+        });
     }
 
     private void add(InventoryVariable variable) {
@@ -61,12 +59,10 @@ public final class ScopeBuilder {
 
     /** Adds a layer that overrides earlier definitions on every host. */
     public void layer(VariableLayers.Layer layer) {
-        layer.variables()
-                .values()
-                .forEach(v -> {
-                    types.put(v.name(), type(v));
-                    places.put(v.name(), v.span());
-                });
+        layer.variables().values().forEach(v -> {
+            types.put(v.name(), type(v));
+            places.put(v.name(), v.span());
+        });
     }
 
     private ValueType type(InventoryVariable variable) {
@@ -74,9 +70,7 @@ public final class ScopeBuilder {
             hidden.add(variable.name());
         }
         ValueType type = TypeInference.of(variable.value());
-        return secrets.contains(variable.name())
-                ? new ValueType.Secret(TypeInference.open(type))
-                : type;
+        return secrets.contains(variable.name()) ? new ValueType.Secret(TypeInference.open(type)) : type;
     }
 
     /**
@@ -90,8 +84,7 @@ public final class ScopeBuilder {
             InventoryVariable fit = fit(variable, problems);
             variables.add(
                     secrets.contains(fit.name()) || hidden.contains(fit.name())
-                            ? new InventoryVariable(
-                                    fit.name(), new Value.Secret(fit.value()), fit.span())
+                            ? new InventoryVariable(fit.name(), new Value.Secret(fit.value()), fit.span())
                             : fit);
         }
         VariableLayers.Layer layer = VariableLayers.Layer.of(given.origin(), variables);
@@ -100,28 +93,20 @@ public final class ScopeBuilder {
     }
 
     private InventoryVariable fit(InventoryVariable variable, DiagnosticCollector problems) {
-        ValueType known =
-                TypeInference.open(types.getOrDefault(variable.name(), ValueType.Simple.ANY));
+        ValueType known = TypeInference.open(types.getOrDefault(variable.name(), ValueType.Simple.ANY));
         boolean fits =
-                known == ValueType.Simple.INT
-                        || known == ValueType.Simple.DECIMAL
-                        || known == ValueType.Simple.BOOL;
+                known == ValueType.Simple.INT || known == ValueType.Simple.DECIMAL || known == ValueType.Simple.BOOL;
         if (!fits || !(variable.value() instanceof Value.Text(String text))) {
             return variable;
         }
-        YamlNode.Scalar scalar =
-                new YamlNode.Scalar(text, YamlNode.Style.PLAIN, false, variable.span());
+        YamlNode.Scalar scalar = new YamlNode.Scalar(text, YamlNode.Style.PLAIN, false, variable.span());
         Optional<Value> value = NodeDecoder.decode(scalar, known, new DiagnosticCollector());
         if (value.isEmpty()) {
-            Diagnostic wrong =
-                    Diagnostic.error(
-                                    PlaybookErrorCode.EXTRA_VARIABLE,
-                                    "`-e` gives `"
-                                            + variable.name()
-                                            + "` a value that is not "
-                                            + TypeNames.name(known),
-                                    variable.span())
-                            .note("it is defined as " + TypeNames.name(known));
+            Diagnostic wrong = Diagnostic.error(
+                            PlaybookErrorCode.EXTRA_VARIABLE,
+                            "`-e` gives `" + variable.name() + "` a value that is not " + TypeNames.name(known),
+                            variable.span())
+                    .note("it is defined as " + TypeNames.name(known));
             SourceSpan place = places.get(variable.name());
             problems.add(place == null ? wrong : wrong.related(place, "defined here"));
             return variable;
@@ -132,8 +117,7 @@ public final class ScopeBuilder {
     public NameScope scope() {
         List<NameScope.Declared> declared = new ArrayList<>();
         types.forEach((name, type) ->
-                declared.add(
-                        new NameScope.Declared(name, type, Optional.ofNullable(places.get(name)))));
+                declared.add(new NameScope.Declared(name, type, Optional.ofNullable(places.get(name)))));
         return NameScope.empty().with(declared);
     }
 
@@ -146,7 +130,9 @@ public final class ScopeBuilder {
         int indent = indent(source.lineText(line));
         source.hide(
                 name.end(),
-                Math.max(name.end(), source.lineStart(line) + source.lineText(line).length()));
+                Math.max(
+                        name.end(),
+                        source.lineStart(line) + source.lineText(line).length()));
         for (int next = line + 1; next <= source.lineCount(); next++) {
             String below = source.lineText(next);
             if (!below.isBlank() && indent(below) <= indent) {

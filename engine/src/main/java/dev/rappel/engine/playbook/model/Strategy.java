@@ -28,16 +28,8 @@ public record Strategy(
         boolean confirm,
         List<Task> guard) {
     /** All hosts at the same time. */
-    public static final Strategy ALL_AT_ONCE =
-            new Strategy(
-                    List.of(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    1,
-                    Duration.ZERO,
-                    false,
-                    List.of());
+    public static final Strategy ALL_AT_ONCE = new Strategy(
+            List.of(), Optional.empty(), Optional.empty(), Optional.empty(), 1, Duration.ZERO, false, List.of());
 
     public Strategy {
         serial = List.copyOf(serial);

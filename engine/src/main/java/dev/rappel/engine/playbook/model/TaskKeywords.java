@@ -5,23 +5,22 @@ import java.util.List;
 
 /** The keys of a task that do not name a module. */
 public final class TaskKeywords {
-    public static final List<String> ALL =
-            List.of(
-                    "name",
-                    "when",
-                    "register",
-                    "until",
-                    "retries",
-                    "delay",
-                    "loop",
-                    "run_once",
-                    "delegate_to",
-                    "become",
-                    "become_user",
-                    "vars",
-                    "tags",
-                    "include_tasks",
-                    "import_tasks");
+    public static final List<String> ALL = List.of(
+            "name",
+            "when",
+            "register",
+            "until",
+            "retries",
+            "delay",
+            "loop",
+            "run_once",
+            "delegate_to",
+            "become",
+            "become_user",
+            "vars",
+            "tags",
+            "include_tasks",
+            "import_tasks");
 
     private TaskKeywords() {}
 

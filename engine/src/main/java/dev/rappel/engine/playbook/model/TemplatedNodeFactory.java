@@ -11,7 +11,6 @@ public final class TemplatedNodeFactory {
 
     public static YamlNode of(Value value, SourceSpan place) {
         return YamlNodes.replace(
-                YamlNodes.of(value, place),
-                s -> new YamlNode.Scalar(s.text(), s.style(), s.secret(), false, s.span()));
+                YamlNodes.of(value, place), s -> new YamlNode.Scalar(s.text(), s.style(), s.secret(), false, s.span()));
     }
 }

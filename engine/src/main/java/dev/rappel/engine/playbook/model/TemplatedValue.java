@@ -27,8 +27,7 @@ public sealed interface TemplatedValue {
     record Filled(Template template, ValueType wanted, SourceSpan span) implements TemplatedValue {}
 
     /** An expression, or a condition where {@code wanted} is BOOL. */
-    record Computed(Expression expression, ValueType wanted, SourceSpan span)
-            implements TemplatedValue {}
+    record Computed(Expression expression, ValueType wanted, SourceSpan span) implements TemplatedValue {}
 
     /**
      * The value of an argument's fallback variable. On hosts where the variable is undefined, the
@@ -49,8 +48,7 @@ public sealed interface TemplatedValue {
     }
 
     /** A mapping with at least one templated value. */
-    record Fields(SequencedMap<String, TemplatedValue> fields, SourceSpan span)
-            implements TemplatedValue {
+    record Fields(SequencedMap<String, TemplatedValue> fields, SourceSpan span) implements TemplatedValue {
         public Fields {
             fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
         }

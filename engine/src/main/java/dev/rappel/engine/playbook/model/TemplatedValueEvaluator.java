@@ -31,7 +31,7 @@ public final class TemplatedValueEvaluator {
             case TemplatedValue.Items items -> items(items, bindings);
             case TemplatedValue.Fields fields -> fields(fields, bindings);
             case TemplatedValue.LocalFile file ->
-                    new EvaluationResult.Known(new Value.Text(file.file().toString()));
+                new EvaluationResult.Known(new Value.Text(file.file().toString()));
             case TemplatedValue.TemplateFile file -> file.template().render(bindings);
         };
     }
@@ -70,10 +70,8 @@ public final class TemplatedValueEvaluator {
                 : new EvaluationResult.Unknown(unknown);
     }
 
-    private static EvaluationResult decode(
-            EvaluationResult rendered, TemplatedValue.Filled filled) {
-        if (!(rendered instanceof EvaluationResult.Known(Value value))
-                || filled.wanted() == ValueType.Simple.ANY) {
+    private static EvaluationResult decode(EvaluationResult rendered, TemplatedValue.Filled filled) {
+        if (!(rendered instanceof EvaluationResult.Known(Value value)) || filled.wanted() == ValueType.Simple.ANY) {
             return rendered;
         }
         DiagnosticCollector problems = new DiagnosticCollector();
@@ -104,32 +102,27 @@ public final class TemplatedValueEvaluator {
         switch (input) {
             case TemplatedValue.Fallback offered -> each(offered.value(), leaf);
             case TemplatedValue.Items items -> items.items().forEach(i -> each(i, leaf));
-            case TemplatedValue.Fields fields ->
-                    fields.fields().values().forEach(i -> each(i, leaf));
+            case TemplatedValue.Fields fields -> fields.fields().values().forEach(i -> each(i, leaf));
             case TemplatedValue.Known _, TemplatedValue.LocalFile _ -> {}
-            case TemplatedValue.Filled _,
-                    TemplatedValue.Computed _,
-                    TemplatedValue.TemplateFile _ ->
-                    leaf.accept(input);
+            case TemplatedValue.Filled _, TemplatedValue.Computed _, TemplatedValue.TemplateFile _ ->
+                leaf.accept(input);
         }
     }
 
     /** The declared names that an input uses. */
     public static SequencedSet<String> names(TemplatedValue input) {
         SequencedSet<String> names = new TreeSet<>();
-        each(
-                input,
-                leaf -> {
-                    switch (leaf) {
-                        case TemplatedValue.Filled filled ->
-                                names.addAll(filled.template().names());
-                        case TemplatedValue.Computed computed ->
-                                names.addAll(computed.expression().names());
-                        case TemplatedValue.TemplateFile file ->
-                                names.addAll(file.template().names());
-                        default -> {}
-                    }
-                });
+        each(input, leaf -> {
+            switch (leaf) {
+                case TemplatedValue.Filled filled ->
+                    names.addAll(filled.template().names());
+                case TemplatedValue.Computed computed ->
+                    names.addAll(computed.expression().names());
+                case TemplatedValue.TemplateFile file ->
+                    names.addAll(file.template().names());
+                default -> {}
+            }
+        });
         return names;
     }
 }

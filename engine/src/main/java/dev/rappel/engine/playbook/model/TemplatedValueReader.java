@@ -54,8 +54,7 @@ public final class TemplatedValueReader {
 
     /** A condition, or several that must all be true. */
     public Optional<List<Expression>> conditions(YamlNode node) {
-        List<YamlNode> written =
-                node instanceof YamlNode.Sequence list ? list.items() : List.of(node);
+        List<YamlNode> written = node instanceof YamlNode.Sequence list ? list.items() : List.of(node);
         List<Expression> compiled = new ArrayList<>();
         boolean valid = true;
         for (YamlNode one : written) {
@@ -70,24 +69,19 @@ public final class TemplatedValueReader {
         if (node instanceof YamlNode.Scalar scalar) {
             return Expression.compile(scalar, scope, wanted, problems);
         }
-        problems.add(
-                Diagnostic.error(
-                                ModuleUseErrorCode.ARGUMENT_TYPE,
-                                "expected an expression",
-                                DiagnosticPhrases.begin(node))
-                        .label("this is " + DiagnosticPhrases.kind(node))
-                        .help("write it as a string, such as `port > 80`"));
+        problems.add(Diagnostic.error(
+                        ModuleUseErrorCode.ARGUMENT_TYPE, "expected an expression", DiagnosticPhrases.begin(node))
+                .label("this is " + DiagnosticPhrases.kind(node))
+                .help("write it as a string, such as `port > 80`"));
         return Optional.empty();
     }
 
     public static boolean holdsTemplate(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar -> !scalar.verbatim() && isTemplate(scalar.text());
-            case YamlNode.Sequence list ->
-                    list.items().stream().anyMatch(TemplatedValueReader::holdsTemplate);
+            case YamlNode.Sequence list -> list.items().stream().anyMatch(TemplatedValueReader::holdsTemplate);
             case YamlNode.Mapping mapping ->
-                    mapping.entries().stream()
-                            .anyMatch(e -> holdsTemplate(e.value()) || holdsTemplate(e.key()));
+                mapping.entries().stream().anyMatch(e -> holdsTemplate(e.value()) || holdsTemplate(e.key()));
         };
     }
 
@@ -102,19 +96,15 @@ public final class TemplatedValueReader {
     private Optional<TemplatedValue> filled(YamlNode.Scalar scalar, ValueType wanted) {
         // A string marked secret stays secret, whatever variables it references.
         ValueType type =
-                scalar.secret() && !(wanted instanceof ValueType.Secret)
-                        ? new ValueType.Secret(wanted)
-                        : wanted;
+                scalar.secret() && !(wanted instanceof ValueType.Secret) ? new ValueType.Secret(wanted) : wanted;
         return Template.compile(scalar, scope, type, problems)
                 .map(template -> new TemplatedValue.Filled(template, type, scalar.span()));
     }
 
     private Optional<TemplatedValue> items(YamlNode.Sequence list, ValueType wanted) {
-        if (wanted != ValueType.Simple.ANY
-                && !(TypeInference.open(wanted) instanceof ValueType.ListType)) {
+        if (wanted != ValueType.Simple.ANY && !(TypeInference.open(wanted) instanceof ValueType.ListType)) {
             // Let the decoder report the type mismatch.
-            return NodeDecoder.decode(list, wanted, problems)
-                    .map(v -> new TemplatedValue.Known(v, list.span()));
+            return NodeDecoder.decode(list, wanted, problems).map(v -> new TemplatedValue.Known(v, list.span()));
         }
         ValueType element = TypeInference.element(wanted).orElse(ValueType.Simple.ANY);
         List<TemplatedValue> items = new ArrayList<>();
@@ -132,35 +122,29 @@ public final class TemplatedValueReader {
         if (open != ValueType.Simple.ANY
                 && !(open instanceof ValueType.Table)
                 && !(open instanceof ValueType.MapType)) {
-            return NodeDecoder.decode(mapping, wanted, problems)
-                    .map(v -> new TemplatedValue.Known(v, mapping.span()));
+            return NodeDecoder.decode(mapping, wanted, problems).map(v -> new TemplatedValue.Known(v, mapping.span()));
         }
         SequencedMap<String, TemplatedValue> fields = new LinkedHashMap<>();
         boolean valid = true;
         for (YamlNode.Entry entry : mapping.entries()) {
             if (holdsTemplate(entry.key())) {
-                problems.add(
-                        Diagnostic.error(
-                                PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                "a key cannot contain `{{…}}`",
-                                entry.key().span()));
+                problems.add(Diagnostic.error(
+                        PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
+                        "a key cannot contain `{{…}}`",
+                        entry.key().span()));
                 valid = false;
                 continue;
             }
             String key = entry.key().text();
-            ValueType type =
-                    switch (open) {
-                        case ValueType.Table table -> table.of();
-                        case ValueType.MapType known ->
-                                known.fields().getOrDefault(key, ValueType.Simple.ANY);
-                        default -> ValueType.Simple.ANY;
-                    };
+            ValueType type = switch (open) {
+                case ValueType.Table table -> table.of();
+                case ValueType.MapType known -> known.fields().getOrDefault(key, ValueType.Simple.ANY);
+                default -> ValueType.Simple.ANY;
+            };
             Optional<TemplatedValue> field = read(entry.value(), type);
             field.ifPresent(f -> fields.put(key, f));
             valid &= field.isPresent();
         }
-        return valid
-                ? Optional.of(new TemplatedValue.Fields(fields, mapping.span()))
-                : Optional.empty();
+        return valid ? Optional.of(new TemplatedValue.Fields(fields, mapping.span())) : Optional.empty();
     }
 }

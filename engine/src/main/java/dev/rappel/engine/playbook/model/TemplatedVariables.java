@@ -35,8 +35,7 @@ public final class TemplatedVariables {
      *     identity
      * @param secrets the variables listed in the play's {@code secrets}
      */
-    public TemplatedVariables(
-            NameScope scope, Map<InventoryVariable, YamlNode> nodes, Set<String> secrets) {
+    public TemplatedVariables(NameScope scope, Map<InventoryVariable, YamlNode> nodes, Set<String> secrets) {
         this.scope = scope;
         this.nodes = nodes;
         this.secrets = Set.copyOf(secrets);
@@ -53,8 +52,7 @@ public final class TemplatedVariables {
             case Value.Text text -> !text.text().contains("{{");
             case Value.Scalar _, Value.Nothing _ -> true;
             case Value.ListValue items -> items.items().stream().allMatch(TemplatedVariables::isPlain);
-            case Value.MapValue fields ->
-                    fields.fields().values().stream().allMatch(TemplatedVariables::isPlain);
+            case Value.MapValue fields -> fields.fields().values().stream().allMatch(TemplatedVariables::isPlain);
             case Value.Secret secret -> isPlain(secret.reveal());
         };
     }
@@ -84,9 +82,7 @@ public final class TemplatedVariables {
         YamlNode node = nodes.get(variable);
         boolean secret = variable.value() instanceof Value.Secret;
         Optional<TemplatedValue> input =
-                node != null && !secret
-                        ? reader.any(node)
-                        : reader.any(variable.value(), variable.span());
+                node != null && !secret ? reader.any(node) : reader.any(variable.value(), variable.span());
         return new Compiled(input, problems);
     }
 
@@ -129,7 +125,6 @@ public final class TemplatedVariables {
         return compile(variable)
                 .input()
                 .map(input -> TemplatedValueEvaluator.evaluate(input, bindings))
-                .orElseGet(
-                        () -> new EvaluationResult.Unknown(new TreeSet<>(Set.of(variable.name()))));
+                .orElseGet(() -> new EvaluationResult.Unknown(new TreeSet<>(Set.of(variable.name()))));
     }
 }

@@ -45,17 +45,12 @@ public final class TypeInference {
     private static ValueType templated(String text) {
         String trimmed = text.strip();
         boolean alone =
-                trimmed.startsWith("{{")
-                        && trimmed.endsWith("}}")
-                        && trimmed.indexOf("}}") == trimmed.length() - 2;
+                trimmed.startsWith("{{") && trimmed.endsWith("}}") && trimmed.indexOf("}}") == trimmed.length() - 2;
         return alone ? ValueType.Simple.ANY : ValueType.Simple.TEXT;
     }
 
     private static ValueType of(List<Value> items) {
-        return items.stream()
-                .map(TypeInference::of)
-                .reduce(TypeInference::join)
-                .orElse(ValueType.Simple.ANY);
+        return items.stream().map(TypeInference::of).reduce(TypeInference::join).orElse(ValueType.Simple.ANY);
     }
 
     /** Returns the narrowest common supertype. */
@@ -106,15 +101,12 @@ public final class TypeInference {
         }
         return switch (expected) {
             case ValueType.ListType items ->
-                    actual instanceof ValueType.ListType list
-                            ? canBe(list.of(), items.of())
-                            : isScalar(actual) && isScalar(items.of());
-            case ValueType.Table _ ->
-                    actual instanceof ValueType.Table || actual instanceof ValueType.MapType;
-            case ValueType.MapType _ ->
-                    actual instanceof ValueType.Table || actual instanceof ValueType.MapType;
-            case ValueType.Simple _, ValueType.Choice _ ->
-                    isScalar(actual) && scalar(actual, expected);
+                actual instanceof ValueType.ListType list
+                        ? canBe(list.of(), items.of())
+                        : isScalar(actual) && isScalar(items.of());
+            case ValueType.Table _ -> actual instanceof ValueType.Table || actual instanceof ValueType.MapType;
+            case ValueType.MapType _ -> actual instanceof ValueType.Table || actual instanceof ValueType.MapType;
+            case ValueType.Simple _, ValueType.Choice _ -> isScalar(actual) && scalar(actual, expected);
             case ValueType.Secret _ -> true;
         };
     }

@@ -39,8 +39,7 @@ import java.util.regex.Pattern;
 
 /** Reads a task's module arguments and validates them against the module's declaration. */
 final class ArgumentReader {
-    private static final Pattern KEY_VALUE =
-            Pattern.compile("\\s*[A-Za-z_][A-Za-z0-9_]*=\\S.*", Pattern.DOTALL);
+    private static final Pattern KEY_VALUE = Pattern.compile("\\s*[A-Za-z_][A-Za-z0-9_]*=\\S.*", Pattern.DOTALL);
 
     private final ModuleSpec<?> module;
     private final NameScope scope;
@@ -48,8 +47,7 @@ final class ArgumentReader {
     private final DiagnosticCollector problems;
     private final TemplatedValueReader inputs;
 
-    ArgumentReader(
-            ModuleSpec<?> module, NameScope scope, Path directory, DiagnosticCollector problems) {
+    ArgumentReader(ModuleSpec<?> module, NameScope scope, Path directory, DiagnosticCollector problems) {
         this.module = module;
         this.scope = scope;
         this.directory = directory;
@@ -65,10 +63,9 @@ final class ArgumentReader {
     SequencedMap<String, TemplatedValue> read(YamlNode.Entry task, List<YamlNode.Entry> beside) {
         int before = problems.size();
         YamlNode given = task.value();
-        Optional<YamlNode.Mapping> mapping =
-                asMapping(task.key(), given)
-                        .map(m -> AnsibleArguments.with(m, beside))
-                        .map(m -> AnsibleArguments.translated(module.name(), m));
+        Optional<YamlNode.Mapping> mapping = asMapping(task.key(), given)
+                .map(m -> AnsibleArguments.with(m, beside))
+                .map(m -> AnsibleArguments.translated(module.name(), m));
         SequencedMap<String, TemplatedValue> read = new LinkedHashMap<>();
         if (mapping.isEmpty()) {
             return read;
@@ -80,7 +77,8 @@ final class ArgumentReader {
             if (argument.isPresent()) {
                 argument(argument.get(), entry).ifPresent(i -> read.put(name, i));
             } else if (module.anyName().isPresent()
-                    && AnsibleKeywordHints.insteadOfArgument(module.name(), name).isEmpty()) {
+                    && AnsibleKeywordHints.insteadOfArgument(module.name(), name)
+                            .isEmpty()) {
                 inputs.any(entry.value()).ifPresent(i -> read.put(name, i));
             } else {
                 unknown(entry.key());
@@ -89,13 +87,13 @@ final class ArgumentReader {
             }
         }
         for (DeclaredArgument argument : module.arguments()) {
-            if (mapping.get().entry(argument.name()).isEmpty()
-                    && !mistyped.contains(argument.name())) {
+            if (mapping.get().entry(argument.name()).isEmpty() && !mistyped.contains(argument.name())) {
                 fromVariable(argument).ifPresent(i -> read.put(argument.name(), i));
             }
         }
         missing(mapping.get(), mistyped, task.key().span());
-        module.choices().forEach(c -> choice(c, mapping.get(), mistyped, task.key().span()));
+        module.choices()
+                .forEach(c -> choice(c, mapping.get(), mistyped, task.key().span()));
         if (problems.size() == before && module.anyName().isEmpty()) {
             new ArgumentValueCheck(module, read).check(task.key().span(), problems);
         }
@@ -111,7 +109,8 @@ final class ArgumentReader {
                 .filter(declared -> declared.place().isPresent())
                 .flatMap(declared -> {
                     Value text = new Value.Text("{{" + declared.name() + "}}");
-                    YamlNode node = TemplatedNodeFactory.of(text, declared.place().get());
+                    YamlNode node =
+                            TemplatedNodeFactory.of(text, declared.place().get());
                     return inputs.read(node, argument.type())
                             .map(input -> new TemplatedValue.Fallback(declared.name(), input));
                 });
@@ -145,17 +144,15 @@ final class ArgumentReader {
             boolean free = module.freeForm().isPresent();
             boolean pairs = KEY_VALUE.matcher(scalar.text()).matches();
             if (pairs && (!free || module.argument(key(scalar.text())).isPresent())) {
-                problems.add(
-                        Diagnostic.error(
-                                        ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
-                                        "arguments must be a mapping, not `key=value`",
-                                        scalar.span())
-                                .help(
-                                        "write one argument per line under `"
-                                                + name
-                                                + ":`, such as `"
-                                                + key(scalar.text())
-                                                + ": …`"));
+                problems.add(Diagnostic.error(
+                                ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
+                                "arguments must be a mapping, not `key=value`",
+                                scalar.span())
+                        .help("write one argument per line under `"
+                                + name
+                                + ":`, such as `"
+                                + key(scalar.text())
+                                + ": …`"));
                 return Optional.empty();
             }
             if (free) {
@@ -165,28 +162,21 @@ final class ArgumentReader {
                     return Optional.empty();
                 }
                 YamlNode.Scalar key =
-                        new YamlNode.Scalar(
-                                module.freeForm().get(), YamlNode.Style.PLAIN, false, name.span());
-                return Optional.of(
-                        new YamlNode.Mapping(
-                                List.of(new YamlNode.Entry(key, scalar)), scalar.span()));
+                        new YamlNode.Scalar(module.freeForm().get(), YamlNode.Style.PLAIN, false, name.span());
+                return Optional.of(new YamlNode.Mapping(List.of(new YamlNode.Entry(key, scalar)), scalar.span()));
             }
-            problems.add(
-                    Diagnostic.error(
-                                    ModuleUseErrorCode.NO_FREE_FORM,
-                                    "`" + name + "` takes named arguments only",
-                                    scalar.span())
-                            .note("arguments: " + String.join(", ", names()))
-                            .help("write one argument per line under `" + name + ":`"));
+            problems.add(Diagnostic.error(
+                            ModuleUseErrorCode.NO_FREE_FORM, "`" + name + "` takes named arguments only", scalar.span())
+                    .note("arguments: " + String.join(", ", names()))
+                    .help("write one argument per line under `" + name + ":`"));
             return Optional.empty();
         }
-        problems.add(
-                Diagnostic.error(
-                                ModuleUseErrorCode.ARGUMENTS_NOT_MAPPING,
-                                "the arguments of `" + name + "` must be a mapping",
-                                DiagnosticPhrases.begin(given))
-                        .label("this is " + DiagnosticPhrases.kind(given))
-                        .help("write one `name: value` per line"));
+        problems.add(Diagnostic.error(
+                        ModuleUseErrorCode.ARGUMENTS_NOT_MAPPING,
+                        "the arguments of `" + name + "` must be a mapping",
+                        DiagnosticPhrases.begin(given))
+                .label("this is " + DiagnosticPhrases.kind(given))
+                .help("write one `name: value` per line"));
         return Optional.empty();
     }
 
@@ -197,28 +187,21 @@ final class ArgumentReader {
     private Optional<TemplatedValue> argument(DeclaredArgument argument, YamlNode.Entry entry) {
         YamlNode node = entry.value();
 
-        Optional<TemplatedValue> input =
-                switch (argument.meaning()) {
-                    case VALUE -> value(node, argument.type());
-                    case CONDITION ->
-                            inputs.conditions(node)
-                                    .map(list ->
-                                            new TemplatedValue.Items(
-                                                    list.stream()
-                                                            .<TemplatedValue>map(e ->
-                                                                    new TemplatedValue.Computed(
-                                                                            e,
-                                                                            ValueType.Simple.BOOL,
-                                                                            e.span()))
-                                                            .toList(),
-                                                    node.span()));
-                    case EXPRESSION ->
-                            inputs.expression(node, ValueType.Simple.ANY)
-                                    .map(e ->
-                                            new TemplatedValue.Computed(
-                                                    e, ValueType.Simple.ANY, e.span()));
-                    case FILE, TEMPLATE -> file(argument, node);
-                };
+        Optional<TemplatedValue> input = switch (argument.meaning()) {
+            case VALUE -> value(node, argument.type());
+            case CONDITION ->
+                inputs.conditions(node)
+                        .map(list -> new TemplatedValue.Items(
+                                list.stream()
+                                        .<TemplatedValue>map(
+                                                e -> new TemplatedValue.Computed(e, ValueType.Simple.BOOL, e.span()))
+                                        .toList(),
+                                node.span()));
+            case EXPRESSION ->
+                inputs.expression(node, ValueType.Simple.ANY)
+                        .map(e -> new TemplatedValue.Computed(e, ValueType.Simple.ANY, e.span()));
+            case FILE, TEMPLATE -> file(argument, node);
+        };
         return input;
     }
 
@@ -237,8 +220,7 @@ final class ArgumentReader {
         DiagnosticCollector asList = new DiagnosticCollector();
         Optional<TemplatedValue> whole = new TemplatedValueReader(scope, asList).read(node, type);
         if (whole.isEmpty()) {
-            Optional<TemplatedValue> one =
-                    new TemplatedValueReader(scope, new DiagnosticCollector()).read(list, type);
+            Optional<TemplatedValue> one = new TemplatedValueReader(scope, new DiagnosticCollector()).read(list, type);
             if (one.isPresent()) {
                 return one;
             }
@@ -249,8 +231,7 @@ final class ArgumentReader {
 
     private Optional<TemplatedValue> file(DeclaredArgument argument, YamlNode node) {
         Optional<TemplatedValue> path = inputs.read(node, ValueType.Simple.TEXT);
-        if (path.isEmpty()
-                || !(path.get() instanceof TemplatedValue.Known(Value value, SourceSpan place))) {
+        if (path.isEmpty() || !(path.get() instanceof TemplatedValue.Known(Value value, SourceSpan place))) {
             return path;
         }
         String text = value instanceof Value.Scalar scalar ? scalar.written() : "";
@@ -272,51 +253,36 @@ final class ArgumentReader {
                                                 ModuleUseErrorCode.LOCAL_FILE,
                                                 name + " is a directory, not a file",
                                                 place)
-                                        .help(
-                                                "give the path of a file; for several files, use `{{item}}` and list them under `loop:`")
-                                : Diagnostic.error(
-                                        ModuleUseErrorCode.LOCAL_FILE,
-                                        name + " cannot be read",
-                                        place));
+                                        .help("give the path of a file; for several files, use `{{item}}` and list"
+                                                + " them under `loop:`")
+                                : Diagnostic.error(ModuleUseErrorCode.LOCAL_FILE, name + " cannot be read", place));
                 return Optional.empty();
             }
             return Optional.of(new TemplatedValue.LocalFile(file.get(), place));
         }
         return new SourceTextReader()
                 .read(file.get(), problems)
-                .flatMap(source ->
-                        Template.compile(
-                                source.text(),
-                                source::span,
-                                scope,
-                                ValueType.Simple.TEXT,
-                                problems))
+                .flatMap(
+                        source -> Template.compile(source.text(), source::span, scope, ValueType.Simple.TEXT, problems))
                 .map(template -> new TemplatedValue.TemplateFile(file.get(), template, place));
     }
 
     private void unknown(YamlNode.Scalar name) {
         List<String> known = names();
-        Diagnostic unknown =
-                Diagnostic.error(
-                                ModuleUseErrorCode.UNKNOWN_ARGUMENT,
-                                "`" + module.name() + "` has no argument `" + name + "`",
-                                name.span())
-                        .label("unknown argument");
-        Optional<String> instead =
-                AnsibleKeywordHints.insteadOfArgument(module.name(), name.text());
+        Diagnostic unknown = Diagnostic.error(
+                        ModuleUseErrorCode.UNKNOWN_ARGUMENT,
+                        "`" + module.name() + "` has no argument `" + name + "`",
+                        name.span())
+                .label("unknown argument");
+        Optional<String> instead = AnsibleKeywordHints.insteadOfArgument(module.name(), name.text());
         Optional<String> question = DidYouMean.question(name.text(), known);
         if (instead.isPresent()) {
             unknown = unknown.help(instead.get());
         } else if (question.isPresent()) {
             unknown = unknown.help(question.get());
         } else if (TaskKeywords.ALL.contains(name.text())) {
-            unknown =
-                    unknown.help(
-                            "`"
-                                    + name
-                                    + "` is a task keyword: write it next to `"
-                                    + module.name()
-                                    + "`, not under it");
+            unknown = unknown.help(
+                    "`" + name + "` is a task keyword: write it next to `" + module.name() + "`, not under it");
         }
         problems.add(
                 module.anyName().isPresent()
@@ -335,59 +301,35 @@ final class ArgumentReader {
             if (argument.required()
                     && mapping.entry(argument.name()).isEmpty()
                     && !mistyped.contains(argument.name())) {
-                Diagnostic missing =
-                        Diagnostic.error(
-                                        ModuleUseErrorCode.MISSING_ARGUMENT,
-                                        "`" + module.name() + "` needs `" + argument.name() + "`",
-                                        place)
-                                .note("`" + argument.name() + "`: " + argument.doc());
-                problems.add(
-                        AnsibleKeywordHints.insteadOfTaskWith(module.name(), mapping)
-                                .or(() ->
-                                        argument.example()
-                                                .map(e ->
-                                                        "for example `"
-                                                                + argument.name()
-                                                                + ": "
-                                                                + e
-                                                                + "`"))
-                                .map(missing::help)
-                                .orElse(missing));
+                Diagnostic missing = Diagnostic.error(
+                                ModuleUseErrorCode.MISSING_ARGUMENT,
+                                "`" + module.name() + "` needs `" + argument.name() + "`",
+                                place)
+                        .note("`" + argument.name() + "`: " + argument.doc());
+                problems.add(AnsibleKeywordHints.insteadOfTaskWith(module.name(), mapping)
+                        .or(() -> argument.example().map(e -> "for example `" + argument.name() + ": " + e + "`"))
+                        .map(missing::help)
+                        .orElse(missing));
             }
         }
     }
 
-    private void choice(
-            ExclusiveArguments choice,
-            YamlNode.Mapping mapping,
-            Set<String> mistyped,
-            SourceSpan place) {
-        List<YamlNode.Entry> given =
-                mapping.entries().stream()
-                        .filter(e -> choice.names().contains(e.key().text()))
-                        .toList();
+    private void choice(ExclusiveArguments choice, YamlNode.Mapping mapping, Set<String> mistyped, SourceSpan place) {
+        List<YamlNode.Entry> given = mapping.entries().stream()
+                .filter(e -> choice.names().contains(e.key().text()))
+                .toList();
         if (given.size() > 1) {
-            problems.add(
-                    Diagnostic.error(
-                                    ModuleUseErrorCode.TOO_MANY_OF,
-                                    "`"
-                                            + module.name()
-                                            + "` takes only one of "
-                                            + DiagnosticPhrases.list(choice.names()),
-                                    given.get(1).key().span())
-                            .label("conflicting argument")
-                            .related(given.get(0).key().span(), "first given here"));
-        } else if (given.isEmpty()
-                && choice.required()
-                && Collections.disjoint(choice.names(), mistyped)) {
-            problems.add(
-                    Diagnostic.error(
-                            ModuleUseErrorCode.NONE_OF,
-                            "`"
-                                    + module.name()
-                                    + "` needs one of "
-                                    + DiagnosticPhrases.list(choice.names()),
-                            place));
+            problems.add(Diagnostic.error(
+                            ModuleUseErrorCode.TOO_MANY_OF,
+                            "`" + module.name() + "` takes only one of " + DiagnosticPhrases.list(choice.names()),
+                            given.get(1).key().span())
+                    .label("conflicting argument")
+                    .related(given.get(0).key().span(), "first given here"));
+        } else if (given.isEmpty() && choice.required() && Collections.disjoint(choice.names(), mistyped)) {
+            problems.add(Diagnostic.error(
+                    ModuleUseErrorCode.NONE_OF,
+                    "`" + module.name() + "` needs one of " + DiagnosticPhrases.list(choice.names()),
+                    place));
         }
     }
 }

@@ -50,15 +50,11 @@ public enum DocumentKind {
             return INVENTORY;
         }
         Optional<YamlNode> root =
-                source.flatMap(s ->
-                        YamlReader.read(
-                                s, YamlReader.Dialect.VARIABLES, new DiagnosticCollector()));
+                source.flatMap(s -> YamlReader.read(s, YamlReader.Dialect.VARIABLES, new DiagnosticCollector()));
         return switch (root.orElse(null)) {
             case YamlNode.Sequence list when yaml || holdsMappings(list) -> list(list);
-            case YamlNode.Mapping mapping when yaml || isInventory(mapping) ->
-                    mapping(mapping, lower);
-            case YamlNode.Scalar scalar when yaml && DiagnosticPhrases.isNothing(scalar) ->
-                    PLAYBOOK;
+            case YamlNode.Mapping mapping when yaml || isInventory(mapping) -> mapping(mapping, lower);
+            case YamlNode.Scalar scalar when yaml && DiagnosticPhrases.isNothing(scalar) -> PLAYBOOK;
             case null -> yaml ? unreadable(source) : INVENTORY;
             default -> yaml ? PLAYBOOK : INVENTORY;
         };
@@ -78,16 +74,14 @@ public enum DocumentKind {
     }
 
     private static DocumentKind list(YamlNode.Sequence list) {
-        boolean tasks =
-                holdsMappings(list)
-                        && list.items().stream()
-                                .filter(YamlNode.Mapping.class::isInstance)
-                                .map(YamlNode.Mapping.class::cast)
-                                .noneMatch(m ->
-                                        m.entry("hosts").isPresent()
-                                                || m.entry("tasks").isPresent()
-                                                || m.entry("import_playbook").isPresent()
-                                                || m.entry("strategy").isPresent());
+        boolean tasks = holdsMappings(list)
+                && list.items().stream()
+                        .filter(YamlNode.Mapping.class::isInstance)
+                        .map(YamlNode.Mapping.class::cast)
+                        .noneMatch(m -> m.entry("hosts").isPresent()
+                                || m.entry("tasks").isPresent()
+                                || m.entry("import_playbook").isPresent()
+                                || m.entry("strategy").isPresent());
         return tasks ? TASKS : PLAYBOOK;
     }
 
@@ -97,9 +91,7 @@ public enum DocumentKind {
             // A play without its leading dash.
             return PLAYBOOK;
         }
-        return isInventory(mapping) || name.startsWith("hosts") || name.startsWith("inventory")
-                ? INVENTORY
-                : VARIABLES;
+        return isInventory(mapping) || name.startsWith("hosts") || name.startsWith("inventory") ? INVENTORY : VARIABLES;
     }
 
     private static boolean isInventory(YamlNode.Mapping mapping) {
@@ -108,8 +100,7 @@ public enum DocumentKind {
                 || mapping.entry("_meta").isPresent()
                 || (!mapping.entries().isEmpty()
                         && mapping.entries().stream().allMatch(e -> isGroup(e.value()))
-                        && mapping.entries().stream()
-                                .anyMatch(e -> !DiagnosticPhrases.isNothing(e.value())));
+                        && mapping.entries().stream().anyMatch(e -> !DiagnosticPhrases.isNothing(e.value())));
     }
 
     private static boolean isGroup(YamlNode node) {
@@ -125,14 +116,13 @@ public enum DocumentKind {
         if (source.isEmpty()) {
             return PLAYBOOK;
         }
-        boolean dash =
-                source.get()
-                        .text()
-                        .lines()
-                        .filter(l -> !l.isBlank() && !l.startsWith("#") && !l.startsWith("---"))
-                        .findFirst()
-                        .map(l -> l.strip().startsWith("-"))
-                        .orElse(true);
+        boolean dash = source.get()
+                .text()
+                .lines()
+                .filter(l -> !l.isBlank() && !l.startsWith("#") && !l.startsWith("---"))
+                .findFirst()
+                .map(l -> l.strip().startsWith("-"))
+                .orElse(true);
         return dash ? PLAYBOOK : VARIABLES;
     }
 

@@ -49,49 +49,36 @@ public final class ExtraVariables {
         return variables;
     }
 
-    private static List<InventoryVariable> file(
-            String path, SourceText source, DiagnosticCollector problems) {
+    private static List<InventoryVariable> file(String path, SourceText source, DiagnosticCollector problems) {
         if (path.isEmpty()) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.EXTRA_VARIABLE,
-                                    "`-e @` needs a file name",
-                                    source.all())
-                            .help("write `-e @FILE`"));
+            problems.add(Diagnostic.error(PlaybookErrorCode.EXTRA_VARIABLE, "`-e @` needs a file name", source.all())
+                    .help("write `-e @FILE`"));
             return List.of();
         }
         try {
             return VariableFile.read(Path.of(path), problems);
         } catch (InvalidPathException e) {
-            problems.add(
-                    Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", source.all())
-                            .note("it contains characters that the current locale cannot encode")
-                            .help("run it with `LC_ALL=C.UTF-8`"));
+            problems.add(Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", source.all())
+                    .note("it contains characters that the current locale cannot encode")
+                    .help("run it with `LC_ALL=C.UTF-8`"));
             return List.of();
         }
     }
 
-    private static void pair(
-            SourceSpan word, List<InventoryVariable> variables, DiagnosticCollector problems) {
+    private static void pair(SourceSpan word, List<InventoryVariable> variables, DiagnosticCollector problems) {
         String text = word.text();
         int equals = text.indexOf('=');
         if (equals <= 0) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.EXTRA_VARIABLE,
-                                    "`-e` takes name=value, @FILE or a mapping",
-                                    word)
-                            .help("write `-e NAME=VALUE`"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.EXTRA_VARIABLE, "`-e` takes name=value, @FILE or a mapping", word)
+                    .help("write `-e NAME=VALUE`"));
             return;
         }
         SourceSpan name = word.part(0, equals);
         YamlNode.Scalar key = new YamlNode.Scalar(name.text(), YamlNode.Style.PLAIN, false, name);
         if (VariableNameRules.check(key, "this variable", problems)) {
             variables.add(
-                    new InventoryVariable(
-                            name.text(),
-                            new Value.Text(unquoted(text.substring(equals + 1))),
-                            name));
+                    new InventoryVariable(name.text(), new Value.Text(unquoted(text.substring(equals + 1))), name));
         }
     }
 
@@ -121,10 +108,7 @@ public final class ExtraVariables {
     }
 
     private static Diagnostic unclosed(SourceSpan word, int quote) {
-        return Diagnostic.error(
-                        PlaybookErrorCode.EXTRA_VARIABLE,
-                        "unclosed quote",
-                        word.part(quote, quote + 1))
+        return Diagnostic.error(PlaybookErrorCode.EXTRA_VARIABLE, "unclosed quote", word.part(quote, quote + 1))
                 .help("close it, or give the value as a mapping: `-e '{\"NAME\": \"it is\"}'`");
     }
 

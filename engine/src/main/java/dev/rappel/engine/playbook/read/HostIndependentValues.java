@@ -36,10 +36,7 @@ final class HostIndependentValues {
                     .forEach(v -> {
                         values.put(v.name(), v.value());
                         declared.add(
-                                new NameScope.Declared(
-                                        v.name(),
-                                        TypeInference.of(v.value()),
-                                        Optional.of(v.span())));
+                                new NameScope.Declared(v.name(), TypeInference.of(v.value()), Optional.of(v.span())));
                     });
         }
         scope = NameScope.empty().with(declared);

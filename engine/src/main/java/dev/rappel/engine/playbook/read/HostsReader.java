@@ -52,24 +52,22 @@ final class HostsReader {
     Selected read(YamlNode.Mapping node, SourceSpan begin) {
         Optional<YamlNode.Entry> entry = node.entry("hosts");
         if (entry.isEmpty() || DiagnosticPhrases.isNothing(entry.get().value())) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
-                                    "this play has no `hosts`",
-                                    entry.map(e -> e.key().span()).orElse(begin))
-                            .help("add `hosts: PATTERN`, or `hosts: all`"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
+                            "this play has no `hosts`",
+                            entry.map(e -> e.key().span()).orElse(begin))
+                    .help("add `hosts: PATTERN`, or `hosts: all`"));
             return Selected.NONE;
         }
         return switch (entry.get().value()) {
             case YamlNode.Scalar scalar -> pattern(scalar);
             case YamlNode.Sequence list -> list(list);
             case YamlNode.Mapping mapping -> {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
-                                        "`hosts` must be a pattern or a list of patterns",
-                                        DiagnosticPhrases.begin(mapping))
-                                .label("this is a mapping"));
+                problems.add(Diagnostic.error(
+                                PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
+                                "`hosts` must be a pattern or a list of patterns",
+                                DiagnosticPhrases.begin(mapping))
+                        .label("this is a mapping"));
                 yield Selected.NONE;
             }
         };
@@ -80,15 +78,13 @@ final class HostsReader {
         List<String> texts = new ArrayList<>();
         boolean whole = true;
         for (YamlNode item : list.items()) {
-            Optional<HostPattern> pattern =
-                    item instanceof YamlNode.Scalar scalar ? parse(scalar) : Optional.empty();
+            Optional<HostPattern> pattern = item instanceof YamlNode.Scalar scalar ? parse(scalar) : Optional.empty();
             if (!(item instanceof YamlNode.Scalar)) {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
-                                        "a host pattern must be a string",
-                                        DiagnosticPhrases.begin(item))
-                                .label("this is " + DiagnosticPhrases.kind(item)));
+                problems.add(Diagnostic.error(
+                                PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
+                                "a host pattern must be a string",
+                                DiagnosticPhrases.begin(item))
+                        .label("this is " + DiagnosticPhrases.kind(item)));
             }
             pattern.ifPresent(p -> {
                 parts.addAll(p.parts());
@@ -96,9 +92,7 @@ final class HostsReader {
             });
             whole &= pattern.isPresent();
         }
-        return whole && !parts.isEmpty()
-                ? select(new HostPattern(String.join(",", texts), parts))
-                : Selected.NONE;
+        return whole && !parts.isEmpty() ? select(new HostPattern(String.join(",", texts), parts)) : Selected.NONE;
     }
 
     private Selected pattern(YamlNode.Scalar scalar) {
@@ -112,8 +106,7 @@ final class HostsReader {
         }
         // The pattern cannot depend on host variables.
         return shared.fill(scalar, problems)
-                .flatMap(text ->
-                        HostPattern.parse(text, TextPositions.whole(scalar.span()), problems));
+                .flatMap(text -> HostPattern.parse(text, TextPositions.whole(scalar.span()), problems));
     }
 
     private Selected select(HostPattern pattern) {
@@ -127,11 +120,10 @@ final class HostsReader {
         DiagnosticCollector found = new DiagnosticCollector();
         List<Host> hosts = pattern.select(inventory.get(), request.limit().get(), found);
         List<Diagnostic> diagnostics = found.sorted();
-        boolean leftOut =
-                hosts.isEmpty()
-                        && diagnostics.size() == 1
-                        && diagnostics.getFirst().code() == InventoryErrorCode.NOTHING_SELECTED
-                        && !pattern.select(inventory.get(), new DiagnosticCollector()).isEmpty();
+        boolean leftOut = hosts.isEmpty()
+                && diagnostics.size() == 1
+                && diagnostics.getFirst().code() == InventoryErrorCode.NOTHING_SELECTED
+                && !pattern.select(inventory.get(), new DiagnosticCollector()).isEmpty();
         if (leftOut) {
             return new Selected(text, hosts, Optional.of(diagnostics.getFirst()));
         }

@@ -21,8 +21,7 @@ final class IncludeConditionReader {
     /** Cached so that all tasks of an included file share one condition. */
     private final Map<String, ConditionalInclude> known = new HashMap<>();
 
-    IncludeConditionReader(
-            TaskVariablesReader names, NameUses nameUses, DiagnosticCollector problems) {
+    IncludeConditionReader(TaskVariablesReader names, NameUses nameUses, DiagnosticCollector problems) {
         this.names = names;
         this.nameUses = nameUses;
         this.problems = problems;
@@ -44,8 +43,7 @@ final class IncludeConditionReader {
             if (IncludeResolver.isEvaluatedOnce(ancestors.get(i)) && !when.isEmpty()) {
                 String name = id.toString();
                 if (!known.containsKey(name)) {
-                    known.put(
-                            name, include(name, ancestors.subList(0, i + 1), when, found, number));
+                    known.put(name, include(name, ancestors.subList(0, i + 1), when, found, number));
                 }
                 found.add(known.get(name));
                 when.clear();
@@ -61,8 +59,7 @@ final class IncludeConditionReader {
             List<ConditionalInclude> outer,
             int number) {
         TaskVariablesReader.Found local = names.on(ancestors, number);
-        TemplatedValueReader inputs =
-                new TemplatedValueReader(names.scope(local.names()), problems);
+        TemplatedValueReader inputs = new TemplatedValueReader(names.scope(local.names()), problems);
         List<Expression> conditions = new ArrayList<>();
         when.forEach(w -> inputs.conditions(w).ifPresent(conditions::addAll));
         List<Expression> guards = new ArrayList<>();

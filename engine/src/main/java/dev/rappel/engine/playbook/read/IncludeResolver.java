@@ -37,8 +37,7 @@ final class IncludeResolver {
     }
 
     /** A file and the chain of includes that leads to it. */
-    private record Trail(
-            PlaybookFileLoader.Opened file, List<YamlNode.Mapping> elements, List<Step> steps) {
+    private record Trail(PlaybookFileLoader.Opened file, List<YamlNode.Mapping> elements, List<Step> steps) {
         record Step(PlaybookFileLoader.Opened file, SourceSpan place) {}
 
         Trail into(PlaybookFileLoader.Opened next, YamlNode.Mapping element, SourceSpan place) {
@@ -64,39 +63,29 @@ final class IncludeResolver {
     private void plays(YamlNode root, Trail trail, List<PlayDraft> plays) {
         if (!(root instanceof YamlNode.Sequence list)) {
             problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NOT_PLAYS,
-                                    "a playbook must be a list of plays",
-                                    begin(root))
+                    Diagnostic.error(PlaybookErrorCode.NOT_PLAYS, "a playbook must be a list of plays", begin(root))
                             .label("this is " + DiagnosticPhrases.kind(root))
                             .help("begin each play with `- hosts: …`"));
             return;
         }
         for (YamlNode item : list.items()) {
             if (!(item instanceof YamlNode.Mapping play)) {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.NOT_A_PLAY,
-                                        "a play must be a mapping",
-                                        begin(item))
-                                .label("this is " + DiagnosticPhrases.kind(item))
-                                .help("begin each play with `- hosts: …`"));
+                problems.add(Diagnostic.error(PlaybookErrorCode.NOT_A_PLAY, "a play must be a mapping", begin(item))
+                        .label("this is " + DiagnosticPhrases.kind(item))
+                        .help("begin each play with `- hosts: …`"));
                 continue;
             }
-            Optional<YamlNode.Entry> imported =
-                    play.entry(IMPORT).or(() -> play.entry("ansible.builtin." + IMPORT));
+            Optional<YamlNode.Entry> imported = play.entry(IMPORT).or(() -> play.entry("ansible.builtin." + IMPORT));
             if (imported.isPresent()) {
                 enter(imported.get(), play, trail)
-                        .ifPresent(
-                                next -> next.file().root().ifPresent(r -> plays(r, next, plays)));
+                        .ifPresent(next -> next.file().root().ifPresent(r -> plays(r, next, plays)));
             } else {
-                plays.add(
-                        new PlayDraft(
-                                play,
-                                trail.file().directory(),
-                                trail.elements(),
-                                tasks(play.entry("tasks"), trail),
-                                tasks(guard(play), trail)));
+                plays.add(new PlayDraft(
+                        play,
+                        trail.file().directory(),
+                        trail.elements(),
+                        tasks(play.entry("tasks"), trail),
+                        tasks(guard(play), trail)));
             }
         }
     }
@@ -111,26 +100,17 @@ final class IncludeResolver {
     private List<TaskDraft> tasks(Optional<YamlNode.Entry> list, Trail trail) {
         List<TaskDraft> tasks = new ArrayList<>();
         list.ifPresent(entry ->
-                tasks(
-                        entry.value(),
-                        entry.key().span(),
-                        new Trail(trail.file(), List.of(), trail.steps()),
-                        tasks));
+                tasks(entry.value(), entry.key().span(), new Trail(trail.file(), List.of(), trail.steps()), tasks));
         return tasks;
     }
 
     private void tasks(YamlNode node, SourceSpan place, Trail trail, List<TaskDraft> tasks) {
         if (!(node instanceof YamlNode.Sequence list)) {
-            boolean nothing =
-                    node instanceof YamlNode.Scalar scalar && DiagnosticPhrases.isNothing(scalar);
+            boolean nothing = node instanceof YamlNode.Scalar scalar && DiagnosticPhrases.isNothing(scalar);
             if (!nothing) {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.NOT_TASKS,
-                                        "tasks must be a list",
-                                        begin(node))
-                                .label("this is " + DiagnosticPhrases.kind(node))
-                                .help("begin each task with `- `"));
+                problems.add(Diagnostic.error(PlaybookErrorCode.NOT_TASKS, "tasks must be a list", begin(node))
+                        .label("this is " + DiagnosticPhrases.kind(node))
+                        .help("begin each task with `- `"));
             } else if (!trail.elements().isEmpty()) {
                 problems.add(nothing(place));
             }
@@ -141,13 +121,9 @@ final class IncludeResolver {
         }
         for (YamlNode item : list.items()) {
             if (!(item instanceof YamlNode.Mapping task)) {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.NOT_TASKS,
-                                        "a task must be a mapping",
-                                        begin(item))
-                                .label("this is " + DiagnosticPhrases.kind(item))
-                                .help("begin each task with `- name: …`"));
+                problems.add(Diagnostic.error(PlaybookErrorCode.NOT_TASKS, "a task must be a mapping", begin(item))
+                        .label("this is " + DiagnosticPhrases.kind(item))
+                        .help("begin each task with `- name: …`"));
                 continue;
             }
             if (block(task, trail, tasks)) {
@@ -155,17 +131,13 @@ final class IncludeResolver {
             }
             Optional<YamlNode.Entry> include = include(task);
             if (include.isPresent()) {
-                enter(include.get(), task, trail)
-                        .ifPresent(next -> included(include.get(), next, tasks));
+                enter(include.get(), task, trail).ifPresent(next -> included(include.get(), next, tasks));
             } else if (++taskCount <= MAX_TASKS) {
                 tasks.add(new TaskDraft(task, trail.file().directory(), trail.elements()));
             } else if (taskCount == MAX_TASKS + 1) {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.TOO_DEEP,
-                                        "there are more than " + MAX_TASKS + " tasks",
-                                        begin(task))
-                                .note("the tasks of a file count each time it is included"));
+                problems.add(Diagnostic.error(
+                                PlaybookErrorCode.TOO_DEEP, "there are more than " + MAX_TASKS + " tasks", begin(task))
+                        .note("the tasks of a file count each time it is included"));
             }
         }
     }
@@ -184,16 +156,15 @@ final class IncludeResolver {
         Trail inside = new Trail(trail.file(), longer, trail.steps());
         for (String word : List.of("block", "rescue", "always")) {
             task.entry(word)
-                    .filter(e ->
-                            e.value() instanceof YamlNode.Sequence list && !list.items().isEmpty())
+                    .filter(e -> e.value() instanceof YamlNode.Sequence list
+                            && !list.items().isEmpty())
                     .ifPresent(e -> tasks(e.value(), e.key().span(), inside, tasks));
         }
         return true;
     }
 
     private static Diagnostic nothing(SourceSpan place) {
-        return Diagnostic.warning(
-                PlaybookErrorCode.NOTHING_TO_DO, "the included file has no tasks", place);
+        return Diagnostic.warning(PlaybookErrorCode.NOTHING_TO_DO, "the included file has no tasks", place);
     }
 
     private void included(YamlNode.Entry include, Trail next, List<TaskDraft> tasks) {
@@ -203,17 +174,14 @@ final class IncludeResolver {
         YamlNode root = next.file().root().get();
         if (root instanceof YamlNode.Sequence list
                 && list.items().stream()
-                        .anyMatch(i ->
-                                i instanceof YamlNode.Mapping m && m.entry("hosts").isPresent())) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NOT_TASKS,
-                                    "`"
-                                            + next.file().name()
-                                            + "` is a playbook, not a list of tasks",
-                                    include.value().span())
-                            .related(begin(root), "its first play")
-                            .help("import it at the top level: `- import_playbook: …`"));
+                        .anyMatch(i -> i instanceof YamlNode.Mapping m
+                                && m.entry("hosts").isPresent())) {
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.NOT_TASKS,
+                            "`" + next.file().name() + "` is a playbook, not a list of tasks",
+                            include.value().span())
+                    .related(begin(root), "its first play")
+                    .help("import it at the top level: `- import_playbook: …`"));
             return;
         }
         tasks(root, include.value().span(), next, tasks);
@@ -230,7 +198,9 @@ final class IncludeResolver {
      * rather than to each task.
      */
     static boolean isEvaluatedOnce(YamlNode.Mapping element) {
-        return include(element).filter(e -> plain(e.key().text()).equals(INCLUDE)).isPresent();
+        return include(element)
+                .filter(e -> plain(e.key().text()).equals(INCLUDE))
+                .isPresent();
     }
 
     static String plain(String word) {
@@ -244,16 +214,12 @@ final class IncludeResolver {
         for (YamlNode.Entry entry : element.entries()) {
             String other = entry.key().text();
             if (!other.equals(include.key().text()) && !allowed.contains(other)) {
-                problems.add(
-                        Diagnostic.error(
-                                        PlaybookErrorCode.INCLUDE_WORD,
-                                        "`" + entry.key() + "` cannot be used with `" + word + "`",
-                                        entry.key().span())
-                                .note("allowed keywords: " + String.join(", ", allowed))
-                                .help(
-                                        "set it on the "
-                                                + (word.equals(IMPORT) ? "plays" : "tasks")
-                                                + " in the file"));
+                problems.add(Diagnostic.error(
+                                PlaybookErrorCode.INCLUDE_WORD,
+                                "`" + entry.key() + "` cannot be used with `" + word + "`",
+                                entry.key().span())
+                        .note("allowed keywords: " + String.join(", ", allowed))
+                        .help("set it on the " + (word.equals(IMPORT) ? "plays" : "tasks") + " in the file"));
             }
         }
     }
@@ -261,7 +227,8 @@ final class IncludeResolver {
     private Optional<Trail> enter(YamlNode.Entry entry, YamlNode.Mapping element, Trail trail) {
         checkKeywords(entry, element);
         YamlNode value = entry.value();
-        if (value instanceof YamlNode.Mapping arguments && arguments.entry("file").isPresent()) {
+        if (value instanceof YamlNode.Mapping arguments
+                && arguments.entry("file").isPresent()) {
             value = arguments.entry("file").get().value();
             arguments.entries().stream()
                     .map(YamlNode.Entry::key)
@@ -269,22 +236,20 @@ final class IncludeResolver {
                     .forEach(k -> problems.add(unsupportedArgument(entry, k)));
         }
         if (!(value instanceof YamlNode.Scalar path) || path.text().isBlank()) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NO_SUCH_FILE,
-                                    "`" + entry.key().text() + "` needs the path of a file",
-                                    entry.key().span())
-                            .help("write `" + entry.key().text() + ": FILE.yml`"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.NO_SUCH_FILE,
+                            "`" + entry.key().text() + "` needs the path of a file",
+                            entry.key().span())
+                    .help("write `" + entry.key().text() + ": FILE.yml`"));
             return Optional.empty();
         }
         if (path.text().contains("{{")) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                    "the path of an included file cannot contain `{{…}}`",
-                                    path.span())
-                            .note("all files are read and checked before anything runs")
-                            .help("include each file separately, with its own `when`"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
+                            "the path of an included file cannot contain `{{…}}`",
+                            path.span())
+                    .note("all files are read and checked before anything runs")
+                    .help("include each file separately, with its own `when`"));
             return Optional.empty();
         }
         Optional<PlaybookFileLoader.Opened> next =
@@ -297,11 +262,10 @@ final class IncludeResolver {
             return Optional.empty();
         }
         if (trail.steps().size() >= MAX_DEPTH) {
-            problems.add(
-                    Diagnostic.error(
-                            PlaybookErrorCode.TOO_DEEP,
-                            "files are included more than " + MAX_DEPTH + " levels deep",
-                            path.span()));
+            problems.add(Diagnostic.error(
+                    PlaybookErrorCode.TOO_DEEP,
+                    "files are included more than " + MAX_DEPTH + " levels deep",
+                    path.span()));
             return Optional.empty();
         }
         return Optional.of(trail.into(next.get(), element, path.span()));
@@ -316,12 +280,9 @@ final class IncludeResolver {
     }
 
     private static Diagnostic cycle(PlaybookFileLoader.Opened next, SourceSpan place, Trail trail) {
-        Diagnostic cycle =
-                Diagnostic.error(
-                                PlaybookErrorCode.INCLUDE_CYCLE,
-                                "`" + next.name() + "` includes itself",
-                                place)
-                        .label("this include closes the cycle");
+        Diagnostic cycle = Diagnostic.error(
+                        PlaybookErrorCode.INCLUDE_CYCLE, "`" + next.name() + "` includes itself", place)
+                .label("this include closes the cycle");
         boolean within = false;
         for (Trail.Step step : trail.steps()) {
             within |= step.file().real().equals(next.real());

@@ -33,8 +33,7 @@ final class KeywordValueReader {
         this(shared, "use a literal value", problems);
     }
 
-    private KeywordValueReader(
-            HostIndependentValues shared, String insteadOfTemplate, DiagnosticCollector problems) {
+    private KeywordValueReader(HostIndependentValues shared, String insteadOfTemplate, DiagnosticCollector problems) {
         this.shared = shared;
         this.insteadOfTemplate = insteadOfTemplate;
         this.problems = problems;
@@ -57,19 +56,15 @@ final class KeywordValueReader {
         if (node instanceof YamlNode.Scalar template) {
             Optional<String> text = shared.fill(template, new DiagnosticCollector());
             if (text.isPresent()) {
-                return Optional.of(
-                        new YamlNode.Scalar(
-                                text.get(), YamlNode.Style.PLAIN, false, template.span()));
+                return Optional.of(new YamlNode.Scalar(text.get(), YamlNode.Style.PLAIN, false, template.span()));
             }
         }
-        problems.add(
-                Diagnostic.error(
-                                PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                "this `{{…}}` cannot be resolved here",
-                                DiagnosticPhrases.begin(node))
-                        .note(
-                                "only the play's `vars` and `-e` are available before hosts are selected")
-                        .help(insteadOfTemplate));
+        problems.add(Diagnostic.error(
+                        PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
+                        "this `{{…}}` cannot be resolved here",
+                        DiagnosticPhrases.begin(node))
+                .note("only the play's `vars` and `-e` are available before hosts are selected")
+                .help(insteadOfTemplate));
         return Optional.empty();
     }
 
@@ -82,14 +77,12 @@ final class KeywordValueReader {
     /** Returns a play's title, unrendered if it depends on the host. */
     Optional<String> title(YamlNode node) {
         return node instanceof YamlNode.Scalar template && TemplatedValueReader.holdsTemplate(node)
-                ? shared.fill(template, new DiagnosticCollector())
-                        .or(() -> Optional.of(template.text()))
+                ? shared.fill(template, new DiagnosticCollector()).or(() -> Optional.of(template.text()))
                 : text(node);
     }
 
     Optional<Boolean> flag(YamlNode node) {
-        return decode(node, ValueType.Simple.BOOL)
-                .map(v -> v instanceof Value.Bool bool && bool.truth());
+        return decode(node, ValueType.Simple.BOOL).map(v -> v instanceof Value.Bool bool && bool.truth());
     }
 
     OptionalInt integer(YamlNode node, int min, int max) {
@@ -98,11 +91,8 @@ final class KeywordValueReader {
             return OptionalInt.empty();
         }
         if (number.number() < min || number.number() > max) {
-            problems.add(
-                    Diagnostic.error(
-                            PlaybookErrorCode.OUT_OF_RANGE,
-                            "this must be between " + min + " and " + max,
-                            node.span()));
+            problems.add(Diagnostic.error(
+                    PlaybookErrorCode.OUT_OF_RANGE, "this must be between " + min + " and " + max, node.span()));
             return OptionalInt.empty();
         }
         return OptionalInt.of((int) number.number());
@@ -114,8 +104,7 @@ final class KeywordValueReader {
         if (filled.isPresent()
                 && filled.get() instanceof YamlNode.Scalar scalar
                 && scalar.text().matches("[0-9]{1,9}(\\.[0-9]{1,3})?")) {
-            return Optional.of(
-                    Duration.ofMillis(Math.round(Double.parseDouble(scalar.text()) * 1000)));
+            return Optional.of(Duration.ofMillis(Math.round(Double.parseDouble(scalar.text()) * 1000)));
         }
         return filled.flatMap(this::duration);
     }
@@ -128,14 +117,12 @@ final class KeywordValueReader {
     /** Reads tags as Ansible does: a list, a single string, or a comma-separated string. */
     Set<String> tags(YamlNode node) {
         Set<String> tags = new LinkedHashSet<>();
-        for (YamlNode item :
-                node instanceof YamlNode.Sequence list ? list.items() : List.of(node)) {
+        for (YamlNode item : node instanceof YamlNode.Sequence list ? list.items() : List.of(node)) {
             text(item)
-                    .ifPresent(text ->
-                            Arrays.stream(text.split(","))
-                                    .map(String::strip)
-                                    .filter(t -> !t.isEmpty())
-                                    .forEach(tags::add));
+                    .ifPresent(text -> Arrays.stream(text.split(","))
+                            .map(String::strip)
+                            .filter(t -> !t.isEmpty())
+                            .forEach(tags::add));
         }
         return tags;
     }
@@ -143,8 +130,7 @@ final class KeywordValueReader {
     /** Reads a list of strings or a single string. */
     List<YamlNode.Scalar> names(YamlNode node) {
         List<YamlNode.Scalar> names = new ArrayList<>();
-        for (YamlNode item :
-                node instanceof YamlNode.Sequence list ? list.items() : List.of(node)) {
+        for (YamlNode item : node instanceof YamlNode.Sequence list ? list.items() : List.of(node)) {
             if (text(item).isPresent() && item instanceof YamlNode.Scalar scalar) {
                 names.add(scalar);
             }
@@ -153,17 +139,9 @@ final class KeywordValueReader {
     }
 
     /** Reports an unknown keyword and suggests the closest match. */
-    void unknown(
-            PlaybookErrorCode code,
-            String where,
-            YamlNode.Scalar keyword,
-            Collection<String> known) {
-        Diagnostic unknown =
-                Diagnostic.error(
-                                code,
-                                "`" + keyword + "` is not a keyword of " + where,
-                                keyword.span())
-                        .label("unknown keyword");
+    void unknown(PlaybookErrorCode code, String where, YamlNode.Scalar keyword, Collection<String> known) {
+        Diagnostic unknown = Diagnostic.error(code, "`" + keyword + "` is not a keyword of " + where, keyword.span())
+                .label("unknown keyword");
         Optional<String> question = DidYouMean.question(keyword.text(), known);
         problems.add(
                 question.isPresent()
@@ -173,15 +151,10 @@ final class KeywordValueReader {
 
     /** Reports an unsupported Ansible keyword with a hint. */
     void ansible(PlaybookErrorCode code, String where, YamlNode.Scalar keyword, String instead) {
-        problems.add(
-                Diagnostic.error(
-                                code,
-                                "`"
-                                        + keyword
-                                        + "` is an Ansible keyword that Rappel's "
-                                        + where
-                                        + " do not support",
-                                keyword.span())
-                        .help(instead));
+        problems.add(Diagnostic.error(
+                        code,
+                        "`" + keyword + "` is an Ansible keyword that Rappel's " + where + " do not support",
+                        keyword.span())
+                .help(instead));
     }
 }

@@ -43,24 +43,23 @@ import java.util.Set;
 
 /** Reads the plays of a playbook in order. */
 final class PlayReader {
-    static final List<String> KEYWORDS =
-            List.of(
-                    "name",
-                    "hosts",
-                    "defaults",
-                    "vars",
-                    "vars_files",
-                    "become",
-                    "become_user",
-                    "strategy",
-                    "serial",
-                    "gather_facts",
-                    "ignore_unreachable",
-                    "allow_outage",
-                    "tags",
-                    "secrets",
-                    "if_stopped",
-                    "tasks");
+    static final List<String> KEYWORDS = List.of(
+            "name",
+            "hosts",
+            "defaults",
+            "vars",
+            "vars_files",
+            "become",
+            "become_user",
+            "strategy",
+            "serial",
+            "gather_facts",
+            "ignore_unreachable",
+            "allow_outage",
+            "tags",
+            "secrets",
+            "if_stopped",
+            "tasks");
 
     private static final Set<DiagnosticCode> UNKNOWN_NAMES =
             Set.of(ExpressionErrorCode.UNKNOWN_NAME, TemplateErrorCode.UNKNOWN_NAME);
@@ -83,8 +82,7 @@ final class PlayReader {
         this.request = request;
         this.known = known;
         this.problems = problems;
-        this.withoutVariables =
-                new KeywordValueReader(new HostIndependentValues(List.of()), problems);
+        this.withoutVariables = new KeywordValueReader(new HostIndependentValues(List.of()), problems);
     }
 
     /** Returns diagnostics for the plays whose hosts are all excluded by {@code --limit}. */
@@ -97,8 +95,9 @@ final class PlayReader {
         words(node);
         PlayDraft draft = withFacts(written);
         Optional<Inventory> inventory = request.inventory().map(i -> beside(i, draft.directory()));
-        List<YamlNode.Scalar> secretNames =
-                node.entry("secrets").map(e -> withoutVariables.names(e.value())).orElse(List.of());
+        List<YamlNode.Scalar> secretNames = node.entry("secrets")
+                .map(e -> withoutVariables.names(e.value()))
+                .orElse(List.of());
         Set<String> secrets = new LinkedHashSet<>();
         secretNames.forEach(s -> secrets.add(s.text()));
         PlayVariablesReader variables = variables(draft, secrets);
@@ -107,8 +106,7 @@ final class PlayReader {
         HostIndependentValues shared = new HostIndependentValues(common);
         KeywordValueReader words = new KeywordValueReader(shared, problems);
         HostsReader.Selected selected =
-                new HostsReader(request, inventory, shared, problems)
-                        .read(node, DiagnosticPhrases.begin(node));
+                new HostsReader(request, inventory, shared, problems).read(node, DiagnosticPhrases.begin(node));
         // The guard can run after any task, so its tasks are numbered last.
         List<TaskDraft> all = new ArrayList<>(draft.tasks());
         all.addAll(draft.guard());
@@ -118,32 +116,20 @@ final class PlayReader {
         earlier = Optional.of(setByTasks);
         List<Host> hosts = selected.hosts();
         List<Host> withVariables =
-                hosts.isEmpty()
-                        ? inventory.map(i -> List.copyOf(i.hosts())).orElse(List.of())
-                        : hosts;
+                hosts.isEmpty() ? inventory.map(i -> List.copyOf(i.hosts())).orElse(List.of()) : hosts;
         ScopeBuilder builder = new ScopeBuilder(secrets);
         builder.inventory(VariableLayers.empty().with(variables.defaults()));
         inventory.ifPresent(i -> withVariables.forEach(h -> builder.inventory(i.vars(h))));
         variables.layers().forEach(builder::layer);
         known.variables().addAll(builder.scope().names());
         VariableLayers.Layer extra = builder.extra(request.extraLayer(), problems);
-        NameScope scope =
-                builder.scope()
-                        .with(setByTasks.declared())
-                        .with(BuiltInNames.names())
-                        .with(facts());
-        secretNames.stream()
-                .filter(s -> scope.find(s.text()).isEmpty())
-                .forEach(s -> unknownSecret(s, scope));
+        NameScope scope = builder.scope()
+                .with(setByTasks.declared())
+                .with(BuiltInNames.names())
+                .with(facts());
+        secretNames.stream().filter(s -> scope.find(s.text()).isEmpty()).forEach(s -> unknownSecret(s, scope));
         TemplatedVariables definitions = new TemplatedVariables(scope, variables.nodes(), secrets);
-        PlayNames names =
-                new PlayNames(
-                        scope,
-                        inventory,
-                        variables.defaults(),
-                        variables.layers(),
-                        extra,
-                        definitions);
+        PlayNames names = new PlayNames(scope, inventory, variables.defaults(), variables.layers(), extra, definitions);
         NameUses nameUses = new NameUses();
         BecomeSettings become = TaskReader.become(node, scope, words, problems);
         become.user().ifPresent(u -> nameUses.use(u, NameUses.From.PLAY));
@@ -151,19 +137,18 @@ final class PlayReader {
         Set<String> tags = tags(draft, words);
         known.tags().addAll(tags);
         Strategy strategy = new StrategyReader(scope, nameUses, words, problems).read(node);
-        TaskReader reader =
-                new TaskReader(
-                        request.modules(),
-                        draft.imports().stream()
-                                .flatMap(each -> each.entry("when").stream())
-                                .map(YamlNode.Entry::value)
-                                .toList(),
-                        scope,
-                        inventory,
-                        definitions,
-                        nameUses,
-                        words,
-                        problems);
+        TaskReader reader = new TaskReader(
+                request.modules(),
+                draft.imports().stream()
+                        .flatMap(each -> each.entry("when").stream())
+                        .map(YamlNode.Entry::value)
+                        .toList(),
+                scope,
+                inventory,
+                definitions,
+                nameUses,
+                words,
+                problems);
         RunOnceCheck runOnce = new RunOnceCheck(names, setByTasks, hosts, strategy, problems);
         List<Task> tasks = new ArrayList<>();
         for (int i = 0; i < draft.tasks().size(); i++) {
@@ -171,11 +156,10 @@ final class PlayReader {
             Optional<Task> task = reader.read(taskDraft, become, tags, i);
             task.ifPresent(this::collectNames);
             task.filter(Task::runOnce)
-                    .ifPresent(t ->
-                            taskDraft
-                                    .node()
-                                    .entry("run_once")
-                                    .ifPresent(e -> runOnce.check(t, e.key().span())));
+                    .ifPresent(t -> taskDraft
+                            .node()
+                            .entry("run_once")
+                            .ifPresent(e -> runOnce.check(t, e.key().span())));
             task.filter(t -> request.tags().selects(t.tags())).ifPresent(tasks::add);
         }
         List<Task> guard = new ArrayList<>();
@@ -186,10 +170,7 @@ final class PlayReader {
         if (!guard.isEmpty()) {
             tasks.forEach(new UnguardedCommandCheck(problems)::check);
         }
-        known.variables()
-                .addAll(
-                        new NameUseCheck(names, definitions, setByTasks, hosts, problems)
-                                .check(nameUses));
+        known.variables().addAll(new NameUseCheck(names, definitions, setByTasks, hosts, problems).check(nameUses));
         if (variables.lacksFile()) {
             // Suppress follow-up errors for variables that the unreadable file may define.
             problems.removeIf(d -> UNKNOWN_NAMES.contains(d.code()));
@@ -200,25 +181,24 @@ final class PlayReader {
             return Optional.empty();
         }
         return selected.pattern()
-                .map(pattern ->
-                        new Play(
-                                node.entry("name").flatMap(e -> words.title(e.value())),
-                                pattern,
-                                hosts.stream().map(Host::name).toList(),
-                                names,
-                                become,
-                                strategy.guardedBy(guard),
-                                tags,
-                                node.entry("ignore_unreachable")
-                                        .flatMap(e -> words.flag(e.value()))
-                                        .orElse(false),
-                                node.entry("allow_outage")
-                                        .flatMap(e -> words.flag(e.value()))
-                                        .orElse(false),
-                                node.entry("if_stopped").flatMap(e -> words.text(e.value())),
-                                reader.importConditions(),
-                                tasks,
-                                DiagnosticPhrases.begin(node)));
+                .map(pattern -> new Play(
+                        node.entry("name").flatMap(e -> words.title(e.value())),
+                        pattern,
+                        hosts.stream().map(Host::name).toList(),
+                        names,
+                        become,
+                        strategy.guardedBy(guard),
+                        tags,
+                        node.entry("ignore_unreachable")
+                                .flatMap(e -> words.flag(e.value()))
+                                .orElse(false),
+                        node.entry("allow_outage")
+                                .flatMap(e -> words.flag(e.value()))
+                                .orElse(false),
+                        node.entry("if_stopped").flatMap(e -> words.text(e.value())),
+                        reader.importConditions(),
+                        tasks,
+                        DiagnosticPhrases.begin(node)));
     }
 
     /** Prepends a {@code facts} task if the play has {@code gather_facts: true}. */
@@ -230,11 +210,8 @@ final class PlayReader {
             return draft;
         }
         List<TaskDraft> tasks = new ArrayList<>();
-        tasks.add(
-                new TaskDraft(
-                        AnsibleKeywordHints.gatherFacts(gather.get().key().span()),
-                        draft.directory(),
-                        List.of()));
+        tasks.add(new TaskDraft(
+                AnsibleKeywordHints.gatherFacts(gather.get().key().span()), draft.directory(), List.of()));
         tasks.addAll(draft.tasks());
         return new PlayDraft(draft.node(), draft.directory(), draft.imports(), tasks, draft.guard());
     }
@@ -242,20 +219,14 @@ final class PlayReader {
     /** Rejects retries: waiting would make the guard's result stale. */
     private void checkGuard(Task task) {
         if (task.retry().isPresent()) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.STRATEGY,
-                                    "a `guard` task cannot be retried",
-                                    task.span())
-                            .help("remove `until`: a guard checks the current state"));
+            problems.add(Diagnostic.error(PlaybookErrorCode.STRATEGY, "a `guard` task cannot be retried", task.span())
+                    .help("remove `until`: a guard checks the current state"));
         }
     }
 
     private void collectNames(Task task) {
         known.tags().addAll(task.tags());
-        task.module().arguments().stream()
-                .flatMap(a -> a.variable().stream())
-                .forEach(known.variables()::add);
+        task.module().arguments().stream().flatMap(a -> a.variable().stream()).forEach(known.variables()::add);
     }
 
     private Inventory beside(Inventory inventory, Path folder) {
@@ -270,11 +241,9 @@ final class PlayReader {
             }
             Optional<String> instead = AnsibleKeywordHints.insteadOfPlayWord(word);
             if (instead.isPresent()) {
-                withoutVariables.ansible(
-                        PlaybookErrorCode.ANSIBLE_PLAY_WORD, "plays", entry.key(), instead.get());
+                withoutVariables.ansible(PlaybookErrorCode.ANSIBLE_PLAY_WORD, "plays", entry.key(), instead.get());
             } else {
-                withoutVariables.unknown(
-                        PlaybookErrorCode.UNKNOWN_PLAY_WORD, "a play", entry.key(), KEYWORDS);
+                withoutVariables.unknown(PlaybookErrorCode.UNKNOWN_PLAY_WORD, "a play", entry.key(), KEYWORDS);
             }
         }
     }
@@ -283,34 +252,22 @@ final class PlayReader {
         PlayVariablesReader reader = new PlayVariablesReader(secrets, problems);
         String folder = draft.directory().toAbsolutePath().normalize().toString();
         InventoryVariable dir =
-                new InventoryVariable(
-                        "playbook_dir",
-                        new Value.Text(folder),
-                        DiagnosticPhrases.begin(draft.node()));
+                new InventoryVariable("playbook_dir", new Value.Text(folder), DiagnosticPhrases.begin(draft.node()));
         reader.layers()
-                .add(
-                        VariableLayers.Layer.of(
-                                new VariableOrigin(VariableOrigin.Kind.BUILT_IN, ""),
-                                List.of(dir)));
+                .add(VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.BUILT_IN, ""), List.of(dir)));
         draft.node().entry("defaults").ifPresent(e -> reader.defaults(e.value()));
         draft.node()
                 .entry("vars")
-                .ifPresent(e ->
-                        reader.inline(e.value(), new VariableOrigin(VariableOrigin.Kind.PLAY, "")));
+                .ifPresent(e -> reader.inline(e.value(), new VariableOrigin(VariableOrigin.Kind.PLAY, "")));
         for (YamlNode.Mapping element : draft.imports()) {
             element.entry("vars")
-                    .ifPresent(e ->
-                            reader.inline(
-                                    e.value(), new VariableOrigin(VariableOrigin.Kind.PLAY, "")));
+                    .ifPresent(e -> reader.inline(e.value(), new VariableOrigin(VariableOrigin.Kind.PLAY, "")));
         }
-        draft.node()
-                .entry("vars_files")
-                .ifPresent(e -> {
-                    YamlNode value = e.value();
-                    List<YamlNode> paths =
-                            value instanceof YamlNode.Sequence list ? list.items() : List.of(value);
-                    paths.forEach(p -> reader.file(p, draft.directory(), request.extraLayer()));
-                });
+        draft.node().entry("vars_files").ifPresent(e -> {
+            YamlNode value = e.value();
+            List<YamlNode> paths = value instanceof YamlNode.Sequence list ? list.items() : List.of(value);
+            paths.forEach(p -> reader.file(p, draft.directory(), request.extraLayer()));
+        });
         return reader;
     }
 
@@ -327,16 +284,14 @@ final class PlayReader {
     }
 
     private void unknownSecret(YamlNode.Scalar name, NameScope scope) {
-        Diagnostic unknown =
-                Diagnostic.error(
-                                PlaybookErrorCode.UNKNOWN_SECRET,
-                                "`secrets` lists `" + name + "`, which is not defined",
-                                name.span())
-                        .note("if the name is misspelled, the real secret would not be masked");
-        problems.add(
-                dev.rappel.engine.text.DidYouMean.question(name.text(), scope.names())
-                        .map(unknown::help)
-                        .orElse(unknown));
+        Diagnostic unknown = Diagnostic.error(
+                        PlaybookErrorCode.UNKNOWN_SECRET,
+                        "`secrets` lists `" + name + "`, which is not defined",
+                        name.span())
+                .note("if the name is misspelled, the real secret would not be masked");
+        problems.add(dev.rappel.engine.text.DidYouMean.question(name.text(), scope.names())
+                .map(unknown::help)
+                .orElse(unknown));
     }
 
     /**
@@ -345,29 +300,24 @@ final class PlayReader {
      */
     private void becomeUserAlone(YamlNode.Mapping play, NameScope scope) {
         Optional<YamlNode.Entry> user = play.entry("become_user");
-        boolean never =
-                play.entry("become").isEmpty()
-                        && scope.find("ansible_become").isEmpty()
-                        && !(play.entry("tasks").map(YamlNode.Entry::value).orElse(null)
-                                        instanceof YamlNode.Sequence tasks
-                                && tasks.items().stream()
-                                        .anyMatch(t ->
-                                                t instanceof YamlNode.Mapping m
-                                                        && m.entry("become").isPresent()));
+        boolean never = play.entry("become").isEmpty()
+                && scope.find("ansible_become").isEmpty()
+                && !(play.entry("tasks").map(YamlNode.Entry::value).orElse(null) instanceof YamlNode.Sequence tasks
+                        && tasks.items().stream()
+                                .anyMatch(t -> t instanceof YamlNode.Mapping m
+                                        && m.entry("become").isPresent()));
         if (user.isPresent() && never) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.BECOME_USER_ALONE,
-                                    "`become_user` has no effect without `become: true`",
-                                    user.get().key().span())
-                            .help("add `become: true`"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.BECOME_USER_ALONE,
+                            "`become_user` has no effect without `become: true`",
+                            user.get().key().span())
+                    .help("add `become: true`"));
         }
     }
 
     private static Set<String> tags(PlayDraft draft, KeywordValueReader words) {
         Set<String> tags = new LinkedHashSet<>();
-        draft.imports()
-                .forEach(i -> i.entry("tags").ifPresent(e -> tags.addAll(words.tags(e.value()))));
+        draft.imports().forEach(i -> i.entry("tags").ifPresent(e -> tags.addAll(words.tags(e.value()))));
         draft.node().entry("tags").ifPresent(e -> tags.addAll(words.tags(e.value())));
         return tags;
     }
@@ -377,11 +327,8 @@ final class PlayReader {
                 && play.entry("tasks")
                         .filter(e -> !DiagnosticPhrases.isNothing(e.value()))
                         .isEmpty()) {
-            problems.add(
-                    Diagnostic.warning(
-                            PlaybookErrorCode.NOTHING_TO_DO,
-                            "this play has no tasks",
-                            DiagnosticPhrases.begin(play)));
+            problems.add(Diagnostic.warning(
+                    PlaybookErrorCode.NOTHING_TO_DO, "this play has no tasks", DiagnosticPhrases.begin(play)));
         }
     }
 }

@@ -28,8 +28,7 @@ import java.util.Set;
  * enclosing imports.
  */
 final class PlayVariablesReader {
-    private static final VariableOrigin DEFAULTS =
-            new VariableOrigin(VariableOrigin.Kind.DEFAULTS, "");
+    private static final VariableOrigin DEFAULTS = new VariableOrigin(VariableOrigin.Kind.DEFAULTS, "");
 
     private final DiagnosticCollector problems;
     private final Set<String> secrets;
@@ -66,13 +65,12 @@ final class PlayVariablesReader {
             return mapping.entries();
         }
         if (!DiagnosticPhrases.isNothing(node)) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NOT_VARIABLES,
-                                    "variables must be a mapping",
-                                    DiagnosticPhrases.begin(node))
-                            .label("this is " + DiagnosticPhrases.kind(node))
-                            .help("write one `name: value` per line"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.NOT_VARIABLES,
+                            "variables must be a mapping",
+                            DiagnosticPhrases.begin(node))
+                    .label("this is " + DiagnosticPhrases.kind(node))
+                    .help("write one `name: value` per line"));
         }
         // Still declare the variables, to avoid follow-up errors where they are used.
         return node instanceof YamlNode.Sequence list
@@ -102,11 +100,10 @@ final class PlayVariablesReader {
             if (!VariableNameRules.check(entry.key(), "this variable", problems)) {
                 continue;
             }
-            InventoryVariable variable =
-                    guarded(
-                            entry.key().text(),
-                            UntypedDecoder.fromNode(entry.value()),
-                            entry.key().span());
+            InventoryVariable variable = guarded(
+                    entry.key().text(),
+                    UntypedDecoder.fromNode(entry.value()),
+                    entry.key().span());
             if (variable.value() instanceof Value.Secret) {
                 entry.value()
                         .span()
@@ -126,26 +123,24 @@ final class PlayVariablesReader {
      */
     void file(YamlNode node, Path directory, VariableLayers.Layer extra) {
         if (!(node instanceof YamlNode.Scalar path) || DiagnosticPhrases.isNothing(node)) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NOT_VARIABLES,
-                                    "`vars_files` must be a list of paths",
-                                    DiagnosticPhrases.begin(node))
-                            .label("this is " + DiagnosticPhrases.kind(node))
-                            .help("write one `- FILE.yml` per line"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.NOT_VARIABLES,
+                            "`vars_files` must be a list of paths",
+                            DiagnosticPhrases.begin(node))
+                    .label("this is " + DiagnosticPhrases.kind(node))
+                    .help("write one `- FILE.yml` per line"));
             return;
         }
         Optional<String> name = path(path, extra);
         if (name.isEmpty()) {
             lacksFile = true;
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                    "this `{{…}}` cannot be resolved here",
-                                    path.span())
-                            .note("a `vars_files` path can only use the play's `vars` and `-e`")
-                            .help(
-                                    "put per-host values in `group_vars/` or `host_vars/`, and pass per-run values with `-e @FILE`"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
+                            "this `{{…}}` cannot be resolved here",
+                            path.span())
+                    .note("a `vars_files` path can only use the play's `vars` and `-e`")
+                    .help("put per-host values in `group_vars/` or `host_vars/`, and pass per-run values"
+                            + " with `-e @FILE`"));
             return;
         }
         Optional<Path> file = PlaybookFileLoader.find(name.get(), directory, path.span(), problems);
@@ -155,15 +150,12 @@ final class PlayVariablesReader {
             List<InventoryVariable> read = VariableFile.read(f, found);
             lacksFile |= read.isEmpty() && found.hasErrors();
             problems.addAll(found);
-            List<InventoryVariable> variables =
-                    read.stream().map(v -> guarded(v.name(), v.value(), v.span())).toList();
-            variables.stream()
-                    .filter(v -> secrets.contains(v.name()))
-                    .forEach(v -> ScopeBuilder.hideValue(v.span()));
-            layers.add(
-                    VariableLayers.Layer.of(
-                            new VariableOrigin(VariableOrigin.Kind.PLAY_FILE, f.toString()),
-                            variables));
+            List<InventoryVariable> variables = read.stream()
+                    .map(v -> guarded(v.name(), v.value(), v.span()))
+                    .toList();
+            variables.stream().filter(v -> secrets.contains(v.name())).forEach(v -> ScopeBuilder.hideValue(v.span()));
+            layers.add(VariableLayers.Layer.of(
+                    new VariableOrigin(VariableOrigin.Kind.PLAY_FILE, f.toString()), variables));
         });
     }
 

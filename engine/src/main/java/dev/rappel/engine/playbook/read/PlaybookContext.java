@@ -30,8 +30,7 @@ public record PlaybookContext(
 
     /** Returns a context with no inventory, limit, extra variables or tag filter. */
     public static PlaybookContext of(Modules modules) {
-        return new PlaybookContext(
-                modules, Optional.empty(), Optional.empty(), List.of(), TagSelection.ALL);
+        return new PlaybookContext(modules, Optional.empty(), Optional.empty(), List.of(), TagSelection.ALL);
     }
 
     public PlaybookContext with(Inventory some) {

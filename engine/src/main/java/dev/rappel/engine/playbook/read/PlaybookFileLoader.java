@@ -42,9 +42,7 @@ final class PlaybookFileLoader {
     }
 
     private static Optional<YamlNode> read(SourceText source, DiagnosticCollector problems) {
-        return VaultDetector.isClear(source, problems)
-                ? YamlReader.read(source, problems)
-                : Optional.empty();
+        return VaultDetector.isClear(source, problems) ? YamlReader.read(source, problems) : Optional.empty();
     }
 
     /** Opens a file referenced by another file. */
@@ -57,9 +55,7 @@ final class PlaybookFileLoader {
         Opened known = opened.get(real);
         if (known == null) {
             Optional<YamlNode> root =
-                    new SourceTextReader()
-                            .read(file.get(), problems)
-                            .flatMap(source -> read(source, problems));
+                    new SourceTextReader().read(file.get(), problems).flatMap(source -> read(source, problems));
             known = new Opened(file.get().toString(), real, directory(file.get()), root);
             opened.put(real, known);
         }
@@ -67,37 +63,29 @@ final class PlaybookFileLoader {
     }
 
     /** Resolves a path against a directory, reporting an error if the file does not exist. */
-    static Optional<Path> find(
-            String path, Path from, SourceSpan place, DiagnosticCollector problems) {
+    static Optional<Path> find(String path, Path from, SourceSpan place, DiagnosticCollector problems) {
         Path file;
         try {
             file = from.resolve(path).normalize();
         } catch (InvalidPathException e) {
-            problems.add(
-                    Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", place)
-                            .note(e.getReason()));
+            problems.add(Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", place)
+                    .note(e.getReason()));
             return Optional.empty();
         }
         if (Files.exists(file)) {
             return Optional.of(file);
         }
-        Diagnostic missing =
-                Diagnostic.error(
-                        PlaybookErrorCode.NO_SUCH_FILE, "there is no file `" + file + "`", place);
+        Diagnostic missing = Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "there is no file `" + file + "`", place);
         if (!Path.of(path).isAbsolute()) {
-            missing =
-                    missing.note(
-                            "relative paths are resolved against the directory of the file that contains them");
+            missing = missing.note("relative paths are resolved against the directory of the file that contains them");
         }
         List<String> near = siblings(file);
         Path name = file.getFileName();
-        Optional<String> question =
-                name == null ? Optional.empty() : DidYouMean.question(name.toString(), near);
-        problems.add(
-                ansibleSearchPathHint(path, from)
-                        .or(() -> question)
-                        .map(missing::help)
-                        .orElse(missing));
+        Optional<String> question = name == null ? Optional.empty() : DidYouMean.question(name.toString(), near);
+        problems.add(ansibleSearchPathHint(path, from)
+                .or(() -> question)
+                .map(missing::help)
+                .orElse(missing));
         return Optional.empty();
     }
 

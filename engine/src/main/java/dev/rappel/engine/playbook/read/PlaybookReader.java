@@ -64,11 +64,8 @@ public final class PlaybookReader {
             reader.leftOut().stream().limit(1).forEach(problems::add);
         }
         if (opened.root().isPresent() && drafts.isEmpty() && !problems.hasErrors()) {
-            problems.add(
-                    Diagnostic.warning(
-                            PlaybookErrorCode.NOTHING_TO_DO,
-                            "this playbook has no plays",
-                            source.span(0, 0)));
+            problems.add(Diagnostic.warning(
+                    PlaybookErrorCode.NOTHING_TO_DO, "this playbook has no plays", source.span(0, 0)));
         }
         checkTags(known.tags());
         checkExtra(known.variables());
@@ -82,17 +79,13 @@ public final class PlaybookReader {
     private void checkExtra(Set<String> known) {
         for (InventoryVariable variable : request.extra()) {
             boolean typed = variable.span().source().name().equals(ExtraVariables.COMMAND_LINE);
-            if (typed
-                    && !known.contains(variable.name())
-                    && !ConnectionSettings.VARIABLES.contains(variable.name())) {
+            if (typed && !known.contains(variable.name()) && !ConnectionSettings.VARIABLES.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
-                        .ifPresent(guess ->
-                                problems.add(
-                                        Diagnostic.warning(
-                                                        PlaybookErrorCode.UNUSED_EXTRA,
-                                                        "unused variable `" + variable.name() + "`",
-                                                        variable.span())
-                                                .help(guess)));
+                        .ifPresent(guess -> problems.add(Diagnostic.warning(
+                                        PlaybookErrorCode.UNUSED_EXTRA,
+                                        "unused variable `" + variable.name() + "`",
+                                        variable.span())
+                                .help(guess)));
             }
         }
     }
@@ -103,25 +96,21 @@ public final class PlaybookReader {
         asked.addAll(request.tags().skip());
         for (String tag : asked) {
             if (!known.contains(tag) && !TagSelection.SPECIAL.contains(tag)) {
-                Diagnostic unknown =
-                        new Diagnostic(
-                                Diagnostic.Severity.WARNING,
-                                PlaybookErrorCode.UNKNOWN_TAG,
-                                "no task has the tag `" + tag + "`",
-                                Optional.empty(),
-                                "",
-                                List.of(),
-                                List.of(),
-                                List.of());
-                problems.add(
-                        DidYouMean.question(tag, known)
-                                .map(unknown::help)
-                                .orElse(
-                                        known.isEmpty()
-                                                ? unknown.note("the playbook has no tags")
-                                                : unknown.note(
-                                                        "available tags: "
-                                                                + DiagnosticPhrases.list(known))));
+                Diagnostic unknown = new Diagnostic(
+                        Diagnostic.Severity.WARNING,
+                        PlaybookErrorCode.UNKNOWN_TAG,
+                        "no task has the tag `" + tag + "`",
+                        Optional.empty(),
+                        "",
+                        List.of(),
+                        List.of(),
+                        List.of());
+                problems.add(DidYouMean.question(tag, known)
+                        .map(unknown::help)
+                        .orElse(
+                                known.isEmpty()
+                                        ? unknown.note("the playbook has no tags")
+                                        : unknown.note("available tags: " + DiagnosticPhrases.list(known))));
             }
         }
     }

@@ -31,81 +31,52 @@ public final class PlaybookSchema {
     record Keyword(List<String> types, String meaning) {}
 
     private static final Keyword BECOME = new Keyword(FLAG, "Run as another user, using sudo.");
-    private static final Keyword BECOME_USER =
-            new Keyword(TEXT, "The user to become. Defaults to root.");
-    private static final Keyword TAGS =
-            new Keyword(TEXTS, "Tags for selecting tasks with --tags and --skip-tags.");
+    private static final Keyword BECOME_USER = new Keyword(TEXT, "The user to become. Defaults to root.");
+    private static final Keyword TAGS = new Keyword(TEXTS, "Tags for selecting tasks with --tags and --skip-tags.");
 
-    static final Map<String, Keyword> PLAY =
-            Map.ofEntries(
-                    Map.entry("name", new Keyword(TEXT, "The title of the play.")),
-                    Map.entry("hosts", new Keyword(TEXTS, "A pattern of hosts and groups.")),
-                    Map.entry(
-                            "defaults",
-                            new Keyword(MAPPING, "Variables that the inventory overrides.")),
-                    Map.entry(
-                            "vars",
-                            new Keyword(MAPPING, "Variables that override the inventory's.")),
-                    Map.entry("vars_files", new Keyword(TEXTS, "Files to load variables from.")),
-                    Map.entry("become", BECOME),
-                    Map.entry("become_user", BECOME_USER),
-                    Map.entry("strategy", new Keyword(MAPPING, "Host order and batch size.")),
-                    Map.entry("serial", new Keyword(ANYTHING, "The number of hosts per batch.")),
-                    Map.entry("gather_facts", new Keyword(FLAG, "Run the `facts` task first.")),
-                    Map.entry("ignore_unreachable", new Keyword(FLAG, "Skip unreachable hosts.")),
-                    Map.entry(
-                            "allow_outage",
-                            new Keyword(
-                                    FLAG, "Interrupt services without consulting their guards.")),
-                    Map.entry("tags", TAGS),
-                    Map.entry("secrets", new Keyword(TEXTS, "Variables to mask in all output.")),
-                    Map.entry(
-                            "if_stopped",
-                            new Keyword(TEXT, "Advice for an operator whose run stopped here.")),
-                    Map.entry(
-                            "tasks",
-                            new Keyword(List.of("array", "null"), "The tasks, in order.")));
+    static final Map<String, Keyword> PLAY = Map.ofEntries(
+            Map.entry("name", new Keyword(TEXT, "The title of the play.")),
+            Map.entry("hosts", new Keyword(TEXTS, "A pattern of hosts and groups.")),
+            Map.entry("defaults", new Keyword(MAPPING, "Variables that the inventory overrides.")),
+            Map.entry("vars", new Keyword(MAPPING, "Variables that override the inventory's.")),
+            Map.entry("vars_files", new Keyword(TEXTS, "Files to load variables from.")),
+            Map.entry("become", BECOME),
+            Map.entry("become_user", BECOME_USER),
+            Map.entry("strategy", new Keyword(MAPPING, "Host order and batch size.")),
+            Map.entry("serial", new Keyword(ANYTHING, "The number of hosts per batch.")),
+            Map.entry("gather_facts", new Keyword(FLAG, "Run the `facts` task first.")),
+            Map.entry("ignore_unreachable", new Keyword(FLAG, "Skip unreachable hosts.")),
+            Map.entry("allow_outage", new Keyword(FLAG, "Interrupt services without consulting their guards.")),
+            Map.entry("tags", TAGS),
+            Map.entry("secrets", new Keyword(TEXTS, "Variables to mask in all output.")),
+            Map.entry("if_stopped", new Keyword(TEXT, "Advice for an operator whose run stopped here.")),
+            Map.entry("tasks", new Keyword(List.of("array", "null"), "The tasks, in order.")));
 
-    static final Map<String, Keyword> TASK =
-            Map.ofEntries(
-                    Map.entry("name", new Keyword(TEXT, "The title of the task.")),
-                    Map.entry(
-                            "when",
-                            new Keyword(
-                                    List.of("string", "boolean", "array"),
-                                    "A condition, or a list of conditions that must all be true.")),
-                    Map.entry(
-                            "register", new Keyword(TEXT, "The variable to store the result in.")),
-                    Map.entry(
-                            "until",
-                            new Keyword(
-                                    List.of("string", "boolean", "array"),
-                                    "Retry the task until this condition is true.")),
-                    Map.entry("retries", new Keyword(NUMBER, "The maximum number of retries.")),
-                    Map.entry("delay", new Keyword(NUMBER, "The time between two attempts.")),
-                    Map.entry(
-                            "loop",
-                            new Keyword(
-                                    List.of("array", "string"),
-                                    "Run the task once for each element, available as `item`.")),
-                    Map.entry(
-                            "run_once",
-                            new Keyword(FLAG, "Run only on the first host of the play.")),
-                    Map.entry(
-                            "delegate_to",
-                            new Keyword(TEXT, "The host to run the task on instead.")),
-                    Map.entry("become", BECOME),
-                    Map.entry("become_user", BECOME_USER),
-                    Map.entry("vars", new Keyword(MAPPING, "Variables of this task.")),
-                    Map.entry("tags", TAGS),
-                    Map.entry(
-                            "include_tasks",
-                            new Keyword(TEXT, "A task file to include; `when` is evaluated once.")),
-                    Map.entry(
-                            "import_tasks",
-                            new Keyword(
-                                    TEXT,
-                                    "A task file to import; `when` is evaluated for each task.")));
+    static final Map<String, Keyword> TASK = Map.ofEntries(
+            Map.entry("name", new Keyword(TEXT, "The title of the task.")),
+            Map.entry(
+                    "when",
+                    new Keyword(
+                            List.of("string", "boolean", "array"),
+                            "A condition, or a list of conditions that must all be true.")),
+            Map.entry("register", new Keyword(TEXT, "The variable to store the result in.")),
+            Map.entry(
+                    "until",
+                    new Keyword(List.of("string", "boolean", "array"), "Retry the task until this condition is true.")),
+            Map.entry("retries", new Keyword(NUMBER, "The maximum number of retries.")),
+            Map.entry("delay", new Keyword(NUMBER, "The time between two attempts.")),
+            Map.entry(
+                    "loop",
+                    new Keyword(
+                            List.of("array", "string"), "Run the task once for each element, available as `item`.")),
+            Map.entry("run_once", new Keyword(FLAG, "Run only on the first host of the play.")),
+            Map.entry("delegate_to", new Keyword(TEXT, "The host to run the task on instead.")),
+            Map.entry("become", BECOME),
+            Map.entry("become_user", BECOME_USER),
+            Map.entry("vars", new Keyword(MAPPING, "Variables of this task.")),
+            Map.entry("tags", TAGS),
+            Map.entry("include_tasks", new Keyword(TEXT, "A task file to include; `when` is evaluated once.")),
+            Map.entry("import_tasks", new Keyword(TEXT, "A task file to import; `when` is evaluated for each task.")));
 
     private PlaybookSchema() {}
 
@@ -127,17 +98,14 @@ public final class PlaybookSchema {
                 .put("description", "A playbook whose plays are inserted here.");
         ObjectNode play = words(PlayReader.KEYWORDS, PLAY);
         play.putArray("required").add("hosts");
-        ((ObjectNode) play.at("/properties/tasks"))
-                .putObject("items")
-                .put("$ref", "#/definitions/task");
+        ((ObjectNode) play.at("/properties/tasks")).putObject("items").put("$ref", "#/definitions/task");
         definitions.set("play", play);
         ObjectNode task = words(TaskKeywords.ALL, TASK);
         ObjectNode properties = (ObjectNode) task.get("properties");
         ObjectNode ansible = task.putObject("patternProperties");
         for (ModuleSpec<?> module : modules.all()) {
             properties.set(module.name(), module(module));
-            ansible.putObject(Modules.otherNames(module))
-                    .put("$ref", "#/definitions/task/properties/" + module.name());
+            ansible.putObject(Modules.otherNames(module)).put("$ref", "#/definitions/task/properties/" + module.name());
         }
         types(ansible.putObject("^(args|environment)$"), List.of("object", "string"));
         definitions.set("task", task);
@@ -201,8 +169,7 @@ public final class PlaybookSchema {
     private static ObjectNode value(ValueType type) {
         ObjectNode node = JSON.objectNode();
         return switch (type) {
-            case ValueType.Simple.INT, ValueType.Simple.DECIMAL, ValueType.Simple.VERSION ->
-                    types(node, NUMBER);
+            case ValueType.Simple.INT, ValueType.Simple.DECIMAL, ValueType.Simple.VERSION -> types(node, NUMBER);
             case ValueType.Simple.BOOL -> types(node, FLAG);
             case ValueType.Simple.NOTHING, ValueType.Simple.ANY -> node;
             case ValueType.Simple _ -> types(node, TEXT);

@@ -32,11 +32,7 @@ final class StrategyReader {
     private final KeywordValueReader words;
     private final TemplatedValueReader inputs;
 
-    StrategyReader(
-            NameScope scope,
-            NameUses nameUses,
-            KeywordValueReader words,
-            DiagnosticCollector problems) {
+    StrategyReader(NameScope scope, NameUses nameUses, KeywordValueReader words, DiagnosticCollector problems) {
         this.scope = scope;
         this.nameUses = nameUses;
         this.problems = problems;
@@ -58,21 +54,20 @@ final class StrategyReader {
             return strategy;
         }
         if (strategy.isEmpty()) {
-            return Optional.of(
-                    new YamlNode.Mapping(List.of(serial.get()), serial.get().key().span()));
+            return Optional.of(new YamlNode.Mapping(
+                    List.of(serial.get()), serial.get().key().span()));
         }
         if (!(strategy.get() instanceof YamlNode.Mapping below)) {
             return strategy;
         }
         Optional<YamlNode.Entry> twice = below.entry("serial");
         if (twice.isPresent()) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.STRATEGY,
-                                    "this play has `serial` twice",
-                                    serial.get().key().span())
-                            .related(twice.get().key().span(), "also set here")
-                            .help("remove one of them"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.STRATEGY,
+                            "this play has `serial` twice",
+                            serial.get().key().span())
+                    .related(twice.get().key().span(), "also set here")
+                    .help("remove one of them"));
             return strategy;
         }
         List<YamlNode.Entry> entries = new ArrayList<>(below.entries());
@@ -82,16 +77,11 @@ final class StrategyReader {
 
     private Strategy read(YamlNode node) {
         if (!(node instanceof YamlNode.Mapping mapping)) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.STRATEGY,
-                                    "`strategy` must be a mapping",
-                                    DiagnosticPhrases.begin(node))
-                            .label("this is " + DiagnosticPhrases.kind(node))
-                            .note(
-                                    "Ansible's strategy plugins (`linear`, `free`, …) are not supported")
-                            .help(
-                                    "write `strategy: {serial: 1}`, or leave it out for all hosts at once"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.STRATEGY, "`strategy` must be a mapping", DiagnosticPhrases.begin(node))
+                    .label("this is " + DiagnosticPhrases.kind(node))
+                    .note("Ansible's strategy plugins (`linear`, `free`, …) are not supported")
+                    .help("write `strategy: {serial: 1}`, or leave it out for all hosts at once"));
             return Strategy.ALL_AT_ONCE;
         }
         List<Batch> serial = List.of();
@@ -114,19 +104,10 @@ final class StrategyReader {
                 case "guard" -> {
                     // Guard tasks are read together with the play's tasks.
                 }
-                default ->
-                        words.unknown(
-                                PlaybookErrorCode.UNKNOWN_STRATEGY_WORD,
-                                "a strategy",
-                                entry.key(),
-                                WORDS);
+                default -> words.unknown(PlaybookErrorCode.UNKNOWN_STRATEGY_WORD, "a strategy", entry.key(), WORDS);
             }
         }
-        needs(
-                mapping,
-                "parallel",
-                "partition",
-                "it sets how many partitions roll at the same time");
+        needs(mapping, "parallel", "partition", "it sets how many partitions roll at the same time");
         for (String word : List.of("order", "last", "soak", "confirm")) {
             needs(mapping, word, "serial", "without it, all hosts run at once");
         }
@@ -136,21 +117,12 @@ final class StrategyReader {
     private void needs(YamlNode.Mapping mapping, String word, String other, String why) {
         mapping.entry(word)
                 .filter(_ -> mapping.entry(other).isEmpty())
-                .ifPresent(entry ->
-                        problems.add(
-                                Diagnostic.error(
-                                                PlaybookErrorCode.STRATEGY,
-                                                "`"
-                                                        + word
-                                                        + "` has no effect without `"
-                                                        + other
-                                                        + "`",
-                                                entry.key().span())
-                                        .note(why)
-                                        .help(
-                                                other.equals("serial")
-                                                        ? "add `serial: 1`"
-                                                        : "add `partition: VARIABLE`")));
+                .ifPresent(entry -> problems.add(Diagnostic.error(
+                                PlaybookErrorCode.STRATEGY,
+                                "`" + word + "` has no effect without `" + other + "`",
+                                entry.key().span())
+                        .note(why)
+                        .help(other.equals("serial") ? "add `serial: 1`" : "add `partition: VARIABLE`")));
     }
 
     private Optional<Expression> expression(YamlNode node, ValueType type) {
@@ -161,8 +133,7 @@ final class StrategyReader {
 
     private List<Batch> serial(YamlNode node) {
         List<Batch> batches = new ArrayList<>();
-        for (YamlNode item :
-                node instanceof YamlNode.Sequence list ? list.items() : List.of(node)) {
+        for (YamlNode item : node instanceof YamlNode.Sequence list ? list.items() : List.of(node)) {
             words.filled(item).flatMap(this::batch).ifPresent(batches::add);
         }
         return batches;
@@ -170,21 +141,19 @@ final class StrategyReader {
 
     private Optional<Batch> batch(YamlNode node) {
         if (node instanceof YamlNode.Scalar scalar && scalar.text().matches("[0-9]{1,9}%")) {
-            int percent = Integer.parseInt(scalar.text().substring(0, scalar.text().length() - 1));
+            int percent =
+                    Integer.parseInt(scalar.text().substring(0, scalar.text().length() - 1));
             if (percent < 1 || percent > 100) {
-                problems.add(
-                        Diagnostic.error(
-                                PlaybookErrorCode.OUT_OF_RANGE,
-                                "a percentage of hosts must be between 1% and 100%",
-                                scalar.span()));
+                problems.add(Diagnostic.error(
+                        PlaybookErrorCode.OUT_OF_RANGE,
+                        "a percentage of hosts must be between 1% and 100%",
+                        scalar.span()));
                 return Optional.empty();
             }
             return Optional.of(new Batch.Percent(percent));
         }
         var count = words.integer(node, 1, MAX_COUNT);
-        return count.isPresent()
-                ? Optional.of(new Batch.Count(count.getAsInt()))
-                : Optional.empty();
+        return count.isPresent() ? Optional.of(new Batch.Count(count.getAsInt())) : Optional.empty();
     }
 
     /**
@@ -203,35 +172,30 @@ final class StrategyReader {
             return Optional.empty();
         }
         // Use the expression compiler so that an unknown name gets a suggestion.
-        Optional<Expression> variable =
-                node instanceof YamlNode.Scalar scalar
-                        ? Expression.compile(scalar, scope, ValueType.Simple.ANY, problems)
-                        : Optional.empty();
+        Optional<Expression> variable = node instanceof YamlNode.Scalar scalar
+                ? Expression.compile(scalar, scope, ValueType.Simple.ANY, problems)
+                : Optional.empty();
         if (variable.isPresent() && scope.find(name.get()).isEmpty()) {
             problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.STRATEGY,
-                                    "`partition` must be a variable name",
-                                    node.span())
+                    Diagnostic.error(PlaybookErrorCode.STRATEGY, "`partition` must be a variable name", node.span())
                             .help("assign the expression to a variable and use its name"));
             return Optional.empty();
         }
         Optional<NameScope.Declared> declared = scope.find(name.get());
-        if (variable.isPresent() && declared.filter(d -> isPartitionKey(d.type())).isEmpty()) {
-            Diagnostic wrong =
-                    Diagnostic.error(
-                                    PlaybookErrorCode.STRATEGY,
-                                    "`partition` needs a string shared by all hosts of a partition, but `"
-                                            + name.get()
-                                            + "` is "
-                                            + TypeNames.name(declared.get().type()),
-                                    node.span())
-                            .help("use another inventory variable");
-            problems.add(
-                    declared.get()
-                            .place()
-                            .map(place -> wrong.related(place, "defined here"))
-                            .orElse(wrong));
+        if (variable.isPresent()
+                && declared.filter(d -> isPartitionKey(d.type())).isEmpty()) {
+            Diagnostic wrong = Diagnostic.error(
+                            PlaybookErrorCode.STRATEGY,
+                            "`partition` needs a string shared by all hosts of a partition, but `"
+                                    + name.get()
+                                    + "` is "
+                                    + TypeNames.name(declared.get().type()),
+                            node.span())
+                    .help("use another inventory variable");
+            problems.add(declared.get()
+                    .place()
+                    .map(place -> wrong.related(place, "defined here"))
+                    .orElse(wrong));
             return Optional.empty();
         }
         variable.ifPresent(e -> nameUses.use(e, NameUses.From.PLAY));

@@ -83,8 +83,7 @@ final class TaskReader {
     /** Returns the conditions on {@code import_playbook} that do not depend on task variables. */
     List<Expression> importConditions() {
         // Errors are reported when each task reads the conditions.
-        TemplatedValueReader inputs =
-                new TemplatedValueReader(playScope, new DiagnosticCollector());
+        TemplatedValueReader inputs = new TemplatedValueReader(playScope, new DiagnosticCollector());
         return importConditions.stream()
                 .flatMap(node -> inputs.conditions(node).stream())
                 .flatMap(List::stream)
@@ -104,28 +103,24 @@ final class TaskReader {
     Optional<Task> read(TaskDraft draft, BecomeSettings play, Set<String> playTags, int number) {
         Given given = given(draft.node());
         Parts parts = parts(draft, given, play, playTags, number);
-        Optional<Task> task =
-                given.module()
-                        .map(module -> {
-                            YamlNode.Mapping node = draft.node();
-                            return new Task(
-                                    parts.name(),
-                                    module.spec(),
-                                    parts.arguments(),
-                                    parts.includes(),
-                                    parts.when(),
-                                    node.entry("register").flatMap(e -> registered(e.value())),
-                                    parts.retry(),
-                                    parts.loop(),
-                                    node.entry("run_once")
-                                            .flatMap(e -> words.flag(e.value()))
-                                            .orElse(false),
-                                    parts.delegate(),
-                                    parts.around().become(),
-                                    parts.layers(),
-                                    parts.around().tags(),
-                                    module.entry().key().span());
-                        });
+        Optional<Task> task = given.module().map(module -> {
+            YamlNode.Mapping node = draft.node();
+            return new Task(
+                    parts.name(),
+                    module.spec(),
+                    parts.arguments(),
+                    parts.includes(),
+                    parts.when(),
+                    node.entry("register").flatMap(e -> registered(e.value())),
+                    parts.retry(),
+                    parts.loop(),
+                    node.entry("run_once").flatMap(e -> words.flag(e.value())).orElse(false),
+                    parts.delegate(),
+                    parts.around().become(),
+                    parts.layers(),
+                    parts.around().tags(),
+                    module.entry().key().span());
+        });
         task.ifPresent(new UnguardedCommandCheck(problems)::checkDeclared);
         return task;
     }
@@ -139,8 +134,7 @@ final class TaskReader {
      * @param beside entries that hold module arguments
      * @param unknown entries that may be unknown modules
      */
-    private record Given(
-            List<Named> modules, List<YamlNode.Entry> beside, List<YamlNode.Entry> unknown) {
+    private record Given(List<Named> modules, List<YamlNode.Entry> beside, List<YamlNode.Entry> unknown) {
         Optional<Named> module() {
             return modules.size() == 1 ? Optional.of(modules.getFirst()) : Optional.empty();
         }
@@ -158,8 +152,7 @@ final class TaskReader {
             Optional<RetrySettings> retry) {}
 
     /** Validates all parts of a task, even if its module is unknown. */
-    private Parts parts(
-            TaskDraft draft, Given given, BecomeSettings play, Set<String> playTags, int number) {
+    private Parts parts(TaskDraft draft, Given given, BecomeSettings play, Set<String> playTags, int number) {
         YamlNode.Mapping node = draft.node();
         Inherited around = around(draft, play, playTags);
         becomeUserAlone(draft, play);
@@ -186,47 +179,37 @@ final class TaskReader {
         loop.ifPresent(l -> nameUses.use(l, from));
         SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>();
         for (Named module : given.modules()) {
-            arguments.putAll(
-                    new ArgumentReader(module.spec(), inner, draft.directory(), problems)
-                            .read(module.entry(), given.beside()));
+            arguments.putAll(new ArgumentReader(module.spec(), inner, draft.directory(), problems)
+                    .read(module.entry(), given.beside()));
         }
         arguments.values().forEach(i -> nameUses.use(i, from));
         given.unknown().forEach(e -> inputs.any(e.value()).ifPresent(i -> nameUses.use(i, from)));
-        Optional<TemplatedValue> name =
-                node.entry("name").flatMap(e -> inputs.read(e.value(), ValueType.Simple.TEXT));
+        Optional<TemplatedValue> name = node.entry("name").flatMap(e -> inputs.read(e.value(), ValueType.Simple.TEXT));
         name.ifPresent(i -> nameUses.use(i, from));
-        Optional<TemplatedValue> delegate =
-                node.entry("delegate_to").flatMap(e -> delegate(e.value(), inputs));
+        Optional<TemplatedValue> delegate = node.entry("delegate_to").flatMap(e -> delegate(e.value(), inputs));
         delegate.ifPresent(i -> nameUses.use(i, from));
         around.become().user().ifPresent(i -> nameUses.use(i, from));
         // `until` can use the task's own result.
         TemplatedValueReader after =
                 new TemplatedValueReader(localNames.scope(ownResult(node, given, local)), problems);
-        Optional<RetrySettings> retry =
-                retry(node, after, new NameUses.From(number + 1, guards, layers));
-        return new Parts(
-                around, layers, loop, conditionalIncludes, when, arguments, name, delegate, retry);
+        Optional<RetrySettings> retry = retry(node, after, new NameUses.From(number + 1, guards, layers));
+        return new Parts(around, layers, loop, conditionalIncludes, when, arguments, name, delegate, retry);
     }
 
     /**
      * In a loop, {@code until} is evaluated after each iteration and sees only that iteration's
      * result.
      */
-    private List<NameScope.Declared> ownResult(
-            YamlNode.Mapping node, Given given, List<NameScope.Declared> local) {
+    private List<NameScope.Declared> ownResult(YamlNode.Mapping node, Given given, List<NameScope.Declared> local) {
         List<NameScope.Declared> names = new ArrayList<>(local);
         if (TaskKeywords.loops(node)) {
             ValueType iterationResult =
-                    given.module()
-                            .<ValueType>map(m -> m.spec().resultType())
-                            .orElse(ValueType.Simple.ANY);
+                    given.module().<ValueType>map(m -> m.spec().resultType()).orElse(ValueType.Simple.ANY);
             node.entry("register")
                     .filter(e -> registered(e.value()).isPresent())
                     .map(e -> (YamlNode.Scalar) e.value())
-                    .ifPresent(n ->
-                            names.add(
-                                    new NameScope.Declared(
-                                            n.text(), iterationResult, Optional.of(n.span()))));
+                    .ifPresent(
+                            n -> names.add(new NameScope.Declared(n.text(), iterationResult, Optional.of(n.span()))));
         }
         return names;
     }
@@ -249,21 +232,18 @@ final class TaskReader {
      * task as the wrong user.
      */
     private void becomeUserAlone(TaskDraft draft, BecomeSettings play) {
-        boolean hasBecome =
-                play.wanted().isPresent()
-                        || playScope.find("ansible_become").isPresent()
-                        || draft.node().entry("become").isPresent()
-                        || draft.includes().stream().anyMatch(i -> i.entry("become").isPresent());
+        boolean hasBecome = play.wanted().isPresent()
+                || playScope.find("ansible_become").isPresent()
+                || draft.node().entry("become").isPresent()
+                || draft.includes().stream().anyMatch(i -> i.entry("become").isPresent());
         draft.node()
                 .entry("become_user")
                 .filter(_ -> !hasBecome)
-                .ifPresent(e ->
-                        problems.add(
-                                Diagnostic.error(
-                                                PlaybookErrorCode.BECOME_USER_ALONE,
-                                                "`become_user` has no effect without `become: true`",
-                                                e.key().span())
-                                        .help("add `become: true`")));
+                .ifPresent(e -> problems.add(Diagnostic.error(
+                                PlaybookErrorCode.BECOME_USER_ALONE,
+                                "`become_user` has no effect without `become: true`",
+                                e.key().span())
+                        .help("add `become: true`")));
     }
 
     private Inherited around(TaskDraft draft, BecomeSettings play, Set<String> playTags) {
@@ -286,19 +266,13 @@ final class TaskReader {
 
     /** Reads {@code become} and {@code become_user} of a play or task. */
     static BecomeSettings become(
-            YamlNode.Mapping node,
-            NameScope scope,
-            KeywordValueReader words,
-            DiagnosticCollector problems) {
-        KeywordValueReader withHint =
-                words.insteadOfTemplate(
-                        "to vary it by host, set `ansible_become` in the inventory; to vary it by run, pass the variable with `-e`");
+            YamlNode.Mapping node, NameScope scope, KeywordValueReader words, DiagnosticCollector problems) {
+        KeywordValueReader withHint = words.insteadOfTemplate(
+                "to vary it by host, set `ansible_become` in the inventory; to vary it by run, pass the variable with"
+                        + " `-e`");
         Optional<Boolean> wanted = node.entry("become").flatMap(e -> withHint.flag(e.value()));
-        Optional<TemplatedValue> user =
-                node.entry("become_user")
-                        .flatMap(e ->
-                                new TemplatedValueReader(scope, problems)
-                                        .read(e.value(), ValueType.Simple.TEXT));
+        Optional<TemplatedValue> user = node.entry("become_user")
+                .flatMap(e -> new TemplatedValueReader(scope, problems).read(e.value(), ValueType.Simple.TEXT));
         return new BecomeSettings(wanted, user);
     }
 
@@ -306,15 +280,13 @@ final class TaskReader {
         List<Named> found = new ArrayList<>();
         List<YamlNode.Entry> beside = new ArrayList<>();
         List<YamlNode.Entry> unknown = new ArrayList<>();
-        Optional<ModuleSpec<?>> first =
-                task.entries().stream()
-                        .flatMap(entry -> modules.find(entry.key().text()).stream())
-                        .findFirst();
+        Optional<ModuleSpec<?>> first = task.entries().stream()
+                .flatMap(entry -> modules.find(entry.key().text()).stream())
+                .findFirst();
         boolean hasUnknownKey = false;
         for (YamlNode.Entry entry : task.entries()) {
             String word = Modules.plainName(entry.key().text());
-            if (TaskKeywords.ALL.contains(word)
-                    || AnsibleKeywordHints.isRedundant(entry)) {
+            if (TaskKeywords.ALL.contains(word) || AnsibleKeywordHints.isRedundant(entry)) {
                 continue;
             }
             Optional<ModuleSpec<?>> module = modules.find(word);
@@ -333,24 +305,21 @@ final class TaskReader {
             }
         }
         if (found.size() > 1) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.TASK_WITH_TWO_MODULES,
-                                    "a task must use exactly one module, but this one uses "
-                                            + DiagnosticPhrases.list(
-                                                    found.stream()
-                                                            .map(m -> m.entry().key().text())
-                                                            .toList()),
-                                    found.get(1).entry().key().span())
-                            .related(found.get(0).entry().key().span(), "first module")
-                            .help("start a new task with `- ` before the second module"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.TASK_WITH_TWO_MODULES,
+                            "a task must use exactly one module, but this one uses "
+                                    + DiagnosticPhrases.list(found.stream()
+                                            .map(m -> m.entry().key().text())
+                                            .toList()),
+                            found.get(1).entry().key().span())
+                    .related(found.get(0).entry().key().span(), "first module")
+                    .help("start a new task with `- ` before the second module"));
         } else if (found.isEmpty() && !hasUnknownKey) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.TASK_WITHOUT_MODULE,
-                                    "this task has no module",
-                                    DiagnosticPhrases.begin(task))
-                            .help("`rappel modules` lists the available modules"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.TASK_WITHOUT_MODULE,
+                            "this task has no module",
+                            DiagnosticPhrases.begin(task))
+                    .help("`rappel modules` lists the available modules"));
         }
         return new Given(found, beside, unknown);
     }
@@ -364,63 +333,51 @@ final class TaskReader {
         }
         Optional<String> other = AnsibleKeywordHints.insteadOfModule(word);
         if (other.isPresent()) {
-            problems.add(
-                    Diagnostic.error(
-                                    ModuleUseErrorCode.ANSIBLE_MODULE,
-                                    "`" + key + "` is an Ansible module that Rappel does not have",
-                                    key.span())
-                            .help(other.get()));
+            problems.add(Diagnostic.error(
+                            ModuleUseErrorCode.ANSIBLE_MODULE,
+                            "`" + key + "` is an Ansible module that Rappel does not have",
+                            key.span())
+                    .help(other.get()));
             return;
         }
-        boolean isModule =
-                DidYouMean.closest(word, TaskKeywords.ALL).isEmpty()
-                        && (entry.value() instanceof YamlNode.Mapping || word.contains("."));
+        boolean isModule = DidYouMean.closest(word, TaskKeywords.ALL).isEmpty()
+                && (entry.value() instanceof YamlNode.Mapping || word.contains("."));
         List<String> known = new ArrayList<>(isModule ? List.of() : TaskKeywords.ALL);
         known.addAll(modules.names());
-        Diagnostic unknown =
-                isModule
-                        ? Diagnostic.error(
-                                ModuleUseErrorCode.UNKNOWN_MODULE,
-                                "there is no module `" + key + "`",
-                                key.span())
-                        : Diagnostic.error(
-                                PlaybookErrorCode.UNKNOWN_TASK_WORD,
-                                "`" + key + "` is neither a task keyword nor a module",
-                                key.span());
-        problems.add(
-                DidYouMean.question(word, known)
-                        .map(unknown::help)
-                        .orElse(unknown.help("`rappel modules` lists the available modules")));
+        Diagnostic unknown = isModule
+                ? Diagnostic.error(ModuleUseErrorCode.UNKNOWN_MODULE, "there is no module `" + key + "`", key.span())
+                : Diagnostic.error(
+                        PlaybookErrorCode.UNKNOWN_TASK_WORD,
+                        "`" + key + "` is neither a task keyword nor a module",
+                        key.span());
+        problems.add(DidYouMean.question(word, known)
+                .map(unknown::help)
+                .orElse(unknown.help("`rappel modules` lists the available modules")));
     }
 
     private Optional<TemplatedValue> loop(YamlNode node, NameScope scope) {
         if (node instanceof YamlNode.Mapping
                 || (node instanceof YamlNode.Scalar s && !TemplatedValueReader.holdsTemplate(s))) {
-            problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.LOOP_TYPE,
-                                    "`loop` must be a list",
-                                    DiagnosticPhrases.begin(node))
-                            .label("this is " + DiagnosticPhrases.kind(node))
-                            .help("write a list, or `\"{{name}}\"` for a list variable"));
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.LOOP_TYPE, "`loop` must be a list", DiagnosticPhrases.begin(node))
+                    .label("this is " + DiagnosticPhrases.kind(node))
+                    .help("write a list, or `\"{{name}}\"` for a list variable"));
             return Optional.empty();
         }
-        return new TemplatedValueReader(scope, problems)
-                .read(node, new ValueType.ListType(ValueType.Simple.ANY));
+        return new TemplatedValueReader(scope, problems).read(node, new ValueType.ListType(ValueType.Simple.ANY));
     }
 
     private ValueType element(TemplatedValue loop) {
         return switch (loop) {
             case TemplatedValue.Known known ->
-                    TypeInference.element(TypeInference.of(known.value()))
-                            .orElse(ValueType.Simple.ANY);
+                TypeInference.element(TypeInference.of(known.value())).orElse(ValueType.Simple.ANY);
             case TemplatedValue.Filled filled ->
-                    filled.template().names().size() == 1
-                            ? playScope
-                                    .find(filled.template().names().getFirst())
-                                    .flatMap(d -> TypeInference.element(d.type()))
-                                    .orElse(ValueType.Simple.ANY)
-                            : ValueType.Simple.ANY;
+                filled.template().names().size() == 1
+                        ? playScope
+                                .find(filled.template().names().getFirst())
+                                .flatMap(d -> TypeInference.element(d.type()))
+                                .orElse(ValueType.Simple.ANY)
+                        : ValueType.Simple.ANY;
             default -> ValueType.Simple.ANY;
         };
     }
@@ -429,41 +386,30 @@ final class TaskReader {
         Optional<TemplatedValue> host = inputs.read(node, ValueType.Simple.TEXT);
         if (inventory.isPresent()
                 && host.isPresent()
-                && host.get()
-                        instanceof TemplatedValue.Known(Value.Text(String name), SourceSpan place)
+                && host.get() instanceof TemplatedValue.Known(Value.Text(String name), SourceSpan place)
                 && inventory.get().host(name).isEmpty()) {
             problems.add(UnknownDelegateDiagnostic.named(name, place, inventory.get()));
         }
         return host;
     }
 
-    private Optional<RetrySettings> retry(
-            YamlNode.Mapping task, TemplatedValueReader inputs, NameUses.From from) {
+    private Optional<RetrySettings> retry(YamlNode.Mapping task, TemplatedValueReader inputs, NameUses.From from) {
         Optional<YamlNode.Entry> until = task.entry("until");
         Optional<YamlNode.Entry> retries = task.entry("retries");
         Optional<YamlNode.Entry> delay = task.entry("delay");
-        int tries =
-                retries.map(e ->
-                                words.integer(e.value(), 0, MAX_RETRIES)
-                                        .orElse(RetrySettings.RETRIES))
-                        .orElse(RetrySettings.RETRIES);
-        Duration pause =
-                delay.map(e -> words.seconds(e.value()).orElse(RetrySettings.DELAY))
-                        .orElse(RetrySettings.DELAY);
+        int tries = retries.map(e -> words.integer(e.value(), 0, MAX_RETRIES).orElse(RetrySettings.RETRIES))
+                .orElse(RetrySettings.RETRIES);
+        Duration pause = delay.map(e -> words.seconds(e.value()).orElse(RetrySettings.DELAY))
+                .orElse(RetrySettings.DELAY);
         if (until.isEmpty()) {
             retries.or(() -> delay)
-                    .ifPresent(e ->
-                            problems.add(
-                                    Diagnostic.error(
-                                                    PlaybookErrorCode.UNTIL_MISSING,
-                                                    "`"
-                                                            + e.key()
-                                                            + "` has no effect without `until`",
-                                                    e.key().span())
-                                            .help(
-                                                    "add the condition to wait for:"
-                                                            + " `register: NAME` and `until: NAME.rc =="
-                                                            + " 0`")));
+                    .ifPresent(e -> problems.add(Diagnostic.error(
+                                    PlaybookErrorCode.UNTIL_MISSING,
+                                    "`" + e.key() + "` has no effect without `until`",
+                                    e.key().span())
+                            .help("add the condition to wait for:"
+                                    + " `register: NAME` and `until: NAME.rc =="
+                                    + " 0`")));
             return Optional.empty();
         }
         Optional<List<Expression>> conditions = inputs.conditions(until.get().value());

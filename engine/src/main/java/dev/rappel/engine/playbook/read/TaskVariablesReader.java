@@ -34,10 +34,7 @@ final class TaskVariablesReader {
     private final Map<List<NameScope.Declared>, NameScope> scopes = new HashMap<>();
 
     TaskVariablesReader(
-            NameScope play,
-            TemplatedVariables definitions,
-            NameUses nameUses,
-            DiagnosticCollector problems) {
+            NameScope play, TemplatedVariables definitions, NameUses nameUses, DiagnosticCollector problems) {
         this.play = play;
         this.definitions = definitions;
         this.nameUses = nameUses;
@@ -60,11 +57,9 @@ final class TaskVariablesReader {
      */
     Found on(List<YamlNode.Mapping> ancestors, int number) {
         Found found = new Found(new ArrayList<>(), new ArrayList<>());
-        for (VariableOrigin.Kind kind :
-                List.of(VariableOrigin.Kind.TASK, VariableOrigin.Kind.INCLUDE)) {
+        for (VariableOrigin.Kind kind : List.of(VariableOrigin.Kind.TASK, VariableOrigin.Kind.INCLUDE)) {
             ancestors.stream()
-                    .filter(n ->
-                            IncludeResolver.isEvaluatedOnce(n) == (kind == VariableOrigin.Kind.INCLUDE))
+                    .filter(n -> IncludeResolver.isEvaluatedOnce(n) == (kind == VariableOrigin.Kind.INCLUDE))
                     .flatMap(n -> n.entry("vars").stream())
                     .forEach(e -> layer(e.value(), kind, number, found));
         }
@@ -79,10 +74,7 @@ final class TaskVariablesReader {
                 Value value = UntypedDecoder.fromNode(entry.value());
                 SourceSpan place = entry.key().span();
                 written.put(new InventoryVariable(name, value, place), entry.value());
-                found.names()
-                        .add(
-                                new NameScope.Declared(
-                                        name, TypeInference.of(value), Optional.of(place)));
+                found.names().add(new NameScope.Declared(name, TypeInference.of(value), Optional.of(place)));
             }
         }
         List<InventoryVariable> variables = List.copyOf(written.keySet());

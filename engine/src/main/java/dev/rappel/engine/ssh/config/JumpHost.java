@@ -113,8 +113,7 @@ public record JumpHost(String host, Optional<String> user, OptionalInt port, Lis
             }
         }
         return forwards && words.stream().filter(w -> w.contains("%")).count() == 1
-                ? host.flatMap(JumpHost::one)
-                        .map(j -> new JumpHost(j.host, j.user, j.port, arguments))
+                ? host.flatMap(JumpHost::one).map(j -> new JumpHost(j.host, j.user, j.port, arguments))
                 : Optional.empty();
     }
 

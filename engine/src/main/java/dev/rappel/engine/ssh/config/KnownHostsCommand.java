@@ -30,34 +30,31 @@ public record KnownHostsCommand(String text, SshConfigTokens tokens) {
      */
     public KnownHosts ask(KnownHosts.HostName host, Optional<PublicKeyBlob> presented)
             throws Failure, InterruptedException {
-        Map<Character, String> more =
-                Map.of(
-                        'H', host.withPort(),
-                        'I', presented.isPresent() ? "HOSTNAME" : "ORDER",
-                        'K', presented.map(PublicKeyBlob::base64).orElse("NONE"),
-                        'f', presented.map(PublicKeyBlob::fingerprint).orElse("NONE"),
-                        't', presented.flatMap(PublicKeyBlob::type).orElse("NONE"));
-        List<String> arguments =
-                SshConfigWords.of(text).stream().map(word -> tokens.expand(word, more)).toList();
+        Map<Character, String> more = Map.of(
+                'H', host.withPort(),
+                'I', presented.isPresent() ? "HOSTNAME" : "ORDER",
+                'K', presented.map(PublicKeyBlob::base64).orElse("NONE"),
+                'f', presented.map(PublicKeyBlob::fingerprint).orElse("NONE"),
+                't', presented.flatMap(PublicKeyBlob::type).orElse("NONE"));
+        List<String> arguments = SshConfigWords.of(text).stream()
+                .map(word -> tokens.expand(word, more))
+                .toList();
         Process process = null;
         try {
-            process =
-                    new ProcessBuilder(arguments)
-                            .redirectInput(
-                                    ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            process = new ProcessBuilder(arguments)
+                    .redirectInput(
+                            ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             Process started = process;
-            Thread watchdog =
-                    Thread.ofVirtual()
-                            .start(() -> {
-                                try {
-                                    Thread.sleep(TIMEOUT);
-                                    started.destroyForcibly();
-                                } catch (InterruptedException answered) {
-                                    // The command finished in time.
-                                }
-                            });
+            Thread watchdog = Thread.ofVirtual().start(() -> {
+                try {
+                    Thread.sleep(TIMEOUT);
+                    started.destroyForcibly();
+                } catch (InterruptedException answered) {
+                    // The command finished in time.
+                }
+            });
             byte[] output = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
             int status = process.waitFor(1, TimeUnit.SECONDS) ? process.exitValue() : -1;
             watchdog.interrupt();
@@ -75,9 +72,7 @@ public record KnownHostsCommand(String text, SshConfigTokens tokens) {
     }
 
     private Failure failed(String why) {
-        return Failure.of(
-                        Failure.Kind.UNREACHABLE,
-                        "KnownHostsCommand in the ssh configuration failed")
+        return Failure.of(Failure.Kind.UNREACHABLE, "KnownHostsCommand in the ssh configuration failed")
                 .why(text + ": " + why);
     }
 }

@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  */
 public record SourceAddress(Family family, Optional<String> address, Optional<String> networkInterface) {
     /** Lets the kernel choose. */
-    public static final SourceAddress ANY =
-            new SourceAddress(Family.ANY, Optional.empty(), Optional.empty());
+    public static final SourceAddress ANY = new SourceAddress(Family.ANY, Optional.empty(), Optional.empty());
 
     /** The allowed IP versions. */
     public enum Family {
@@ -58,13 +57,10 @@ public record SourceAddress(Family family, Optional<String> address, Optional<St
         }
         Family same = host instanceof Inet4Address ? Family.IPV4 : Family.IPV6;
         try {
-            InetAddress from =
-                    named().filter(same::has)
-                            // Like ssh, use a loopback or link-local address only as a last resort.
-                            .min(
-                                    Comparator.comparing(
-                                            a -> a.isLoopbackAddress() || a.isLinkLocalAddress()))
-                            .orElseThrow(() -> new SocketException("no address for " + same));
+            InetAddress from = named().filter(same::has)
+                    // Like ssh, use a loopback or link-local address only as a last resort.
+                    .min(Comparator.comparing(a -> a.isLoopbackAddress() || a.isLinkLocalAddress()))
+                    .orElseThrow(() -> new SocketException("no address for " + same));
             socket.bind(new InetSocketAddress(from, 0));
         } catch (IOException e) {
             throw new Missing(this + ": " + e.getMessage());

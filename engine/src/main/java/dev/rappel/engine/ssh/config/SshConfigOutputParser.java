@@ -30,8 +30,7 @@ final class SshConfigOutputParser {
      */
     private static final Pattern UNSAFE = Pattern.compile("['`\"$\\\\;&<>|(){}\\s]");
 
-    private static final Pattern LOOPBACK =
-            Pattern.compile("localhost|127\\.[0-9.]+|::1", Pattern.CASE_INSENSITIVE);
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|::1", Pattern.CASE_INSENSITIVE);
 
     private final String alias;
     private final Map<String, List<String>> lines = new HashMap<>();
@@ -47,9 +46,7 @@ final class SshConfigOutputParser {
         for (String line : text.split("\n", -1)) {
             int space = line.indexOf(' ');
             if (space > 0) {
-                lines.computeIfAbsent(
-                                line.substring(0, space).toLowerCase(Locale.ROOT),
-                                k -> new ArrayList<>())
+                lines.computeIfAbsent(line.substring(0, space).toLowerCase(Locale.ROOT), k -> new ArrayList<>())
                         .add(line.substring(space + 1).strip());
             }
         }
@@ -62,39 +59,26 @@ final class SshConfigOutputParser {
         int port = number("port", 22);
         String user = first("user").orElse(at < 1 ? local.user() : alias.substring(0, at));
         Optional<String> keyAlias = named("hostkeyalias");
-        SshConfigTokens direct =
-                new SshConfigTokens(
-                        local, alias, address, port, user, keyAlias, connectionHash(), "");
-        Optional<List<JumpHost>> named =
-                named("proxyjump").map(direct::command).flatMap(JumpHost::chain);
-        SshConfigTokens tokens =
-                named.filter(j -> !j.isEmpty())
-                        .map(j -> direct.through(j.getLast().host()))
-                        .orElse(direct);
-        List<Path> userFiles =
-                files("userknownhostsfile", "~/.ssh/known_hosts ~/.ssh/known_hosts2", tokens);
+        SshConfigTokens direct = new SshConfigTokens(local, alias, address, port, user, keyAlias, connectionHash(), "");
+        Optional<List<JumpHost>> named = named("proxyjump").map(direct::command).flatMap(JumpHost::chain);
+        SshConfigTokens tokens = named.filter(j -> !j.isEmpty())
+                .map(j -> direct.through(j.getLast().host()))
+                .orElse(direct);
+        List<Path> userFiles = files("userknownhostsfile", "~/.ssh/known_hosts ~/.ssh/known_hosts2", tokens);
         List<Path> all = new ArrayList<>(userFiles);
-        all.addAll(
-                files(
-                        "globalknownhostsfile",
-                        "/etc/ssh/ssh_known_hosts /etc/ssh/ssh_known_hosts2",
-                        tokens));
+        all.addAll(files("globalknownhostsfile", "/etc/ssh/ssh_known_hosts /etc/ssh/ssh_known_hosts2", tokens));
         Optional<String> command = named("proxycommand");
-        List<JumpHost> jumps =
-                named.or(() -> command.flatMap(c -> JumpHost.ofCommand(c, local)).map(List::of))
-                        .orElse(List.of());
-        Optional<String> unsupportedRoute =
-                named("proxyjump")
-                        .filter(j -> named.isEmpty())
-                        .map(j -> "ProxyJump " + j)
-                        .or(() ->
-                                command.filter(_ -> first("proxyusefdpass").equals(YES))
-                                        .map(c -> c + " (ProxyUseFdpass)"))
-                        .or(() ->
-                                command.filter(c -> UNSAFE.matcher(names(c, address, user)).find())
-                                        .map(c ->
-                                                c
-                                                        + ", with shell metacharacters in the host or user name"));
+        List<JumpHost> jumps = named.or(
+                        () -> command.flatMap(c -> JumpHost.ofCommand(c, local)).map(List::of))
+                .orElse(List.of());
+        Optional<String> unsupportedRoute = named("proxyjump")
+                .filter(j -> named.isEmpty())
+                .map(j -> "ProxyJump " + j)
+                .or(() ->
+                        command.filter(_ -> first("proxyusefdpass").equals(YES)).map(c -> c + " (ProxyUseFdpass)"))
+                .or(() -> command.filter(
+                                c -> UNSAFE.matcher(names(c, address, user)).find())
+                        .map(c -> c + ", with shell metacharacters in the host or user name"));
         int alive = number("serveraliveinterval", 0);
         alive = alive == BATCH_INTERVAL && first("batchmode").equals(YES) ? 0 : alive;
         return new SshSettings(
@@ -144,13 +128,10 @@ final class SshConfigOutputParser {
 
     /** Extracts the connection hash from the path requested with {@link SshConfigQuery#HASH}. */
     private Optional<String> connectionHash() {
-        return first("controlpath")
-                .filter(p -> p.matches("/[0-9a-f]{40}"))
-                .map(p -> p.substring(1));
+        return first("controlpath").filter(p -> p.matches("/[0-9a-f]{40}")).map(p -> p.substring(1));
     }
 
-    private static final List<String> DEFAULT_KEYS =
-            List.of("~/.ssh/id_ed25519", "~/.ssh/id_ecdsa", "~/.ssh/id_rsa");
+    private static final List<String> DEFAULT_KEYS = List.of("~/.ssh/id_ed25519", "~/.ssh/id_ecdsa", "~/.ssh/id_rsa");
 
     private Optional<String> first(String name) {
         return Optional.ofNullable(lines.get(name)).map(l -> l.get(0)).filter(v -> !v.isEmpty());
@@ -191,12 +172,11 @@ final class SshConfigOutputParser {
         if (value.equals("none")) {
             return Optional.empty();
         }
-        Optional<String> path =
-                value.equals("SSH_AUTH_SOCK")
-                        ? local.variable("SSH_AUTH_SOCK")
-                        : value.matches("\\$[A-Za-z_][A-Za-z_0-9]*")
-                                ? local.variable(value.substring(1))
-                                : Optional.of(tokens.expand(value));
+        Optional<String> path = value.equals("SSH_AUTH_SOCK")
+                ? local.variable("SSH_AUTH_SOCK")
+                : value.matches("\\$[A-Za-z_][A-Za-z_0-9]*")
+                        ? local.variable(value.substring(1))
+                        : Optional.of(tokens.expand(value));
         return path.filter(p -> !p.isEmpty()).map(Path::of);
     }
 

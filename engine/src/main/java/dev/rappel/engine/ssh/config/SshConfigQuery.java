@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  */
 public final class SshConfigQuery {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final List<String> HARMLESS =
-            List.of("sendenv", "hashknownhosts", "gssapiauthentication");
+    private static final List<String> HARMLESS = List.of("sendenv", "hashknownhosts", "gssapiauthentication");
 
     /**
      * Makes ssh print the value of {@code %C}. {@code -G} expands tokens only in this option, which
@@ -33,22 +32,17 @@ public final class SshConfigQuery {
     static final String HASH = "ControlPath=/%C";
 
     /** Maps ssh's command-line flags to configuration keywords. */
-    private static final Map<String, String> OPTIONS =
-            Map.of(
-                    "-o", "",
-                    "-J", "proxyjump ",
-                    "-i", "identityfile ",
-                    "-l", "user ",
-                    "-p", "port ",
-                    "-b", "bindaddress ");
+    private static final Map<String, String> OPTIONS = Map.of(
+            "-o", "",
+            "-J", "proxyjump ",
+            "-i", "identityfile ",
+            "-l", "user ",
+            "-p", "port ",
+            "-b", "bindaddress ");
 
     /** The inputs of a query; also the cache key. */
     public record Query(
-            String address,
-            OptionalInt port,
-            Optional<String> user,
-            Optional<String> keyFile,
-            List<String> arguments) {
+            String address, OptionalInt port, Optional<String> user, Optional<String> keyFile, List<String> arguments) {
         public Query {
             arguments = List.copyOf(arguments);
         }
@@ -75,9 +69,7 @@ public final class SshConfigQuery {
             unread |= output.isEmpty() && (configured() || question.arguments.contains("-F"));
         }
         SshSettings settings =
-                new SshConfigOutputParser(
-                                question.address, output.orElseGet(() -> own(question)), local)
-                        .settings();
+                new SshConfigOutputParser(question.address, output.orElseGet(() -> own(question)), local).settings();
         cache.put(question, settings);
         return settings;
     }
@@ -95,7 +87,8 @@ public final class SshConfigQuery {
         question.keyFile.ifPresent(k -> text.append("identityfile ").append(k).append('\n'));
         List<String> command = question.arguments;
         for (int i = 0; i < command.size(); i++) {
-            String letter = command.get(i).substring(0, Math.min(2, command.get(i).length()));
+            String letter =
+                    command.get(i).substring(0, Math.min(2, command.get(i).length()));
             String option = OPTIONS.get(letter);
             if (option != null) {
                 boolean apart = command.get(i).equals(letter) && i + 1 < command.size();
@@ -127,15 +120,10 @@ public final class SshConfigQuery {
                             .map(String::strip)
                             .filter(l -> !l.isEmpty() && !l.startsWith("#"))
                             .map(l -> l.toLowerCase(java.util.Locale.ROOT).split("[ \t=]+", -1))
-                            .anyMatch(w ->
-                                    !HARMLESS.contains(w[0])
-                                            && !Arrays.equals(w, new String[] {"host", "*"})
-                                            // Already checked above.
-                                            && !Arrays.equals(
-                                                    w,
-                                                    new String[] {
-                                                        "include", "/etc/ssh/ssh_config.d/*.conf"
-                                                    }));
+                            .anyMatch(w -> !HARMLESS.contains(w[0])
+                                    && !Arrays.equals(w, new String[] {"host", "*"})
+                                    // Already checked above.
+                                    && !Arrays.equals(w, new String[] {"include", "/etc/ssh/ssh_config.d/*.conf"}));
         } catch (IOException e) {
             return true;
         }
@@ -155,11 +143,10 @@ public final class SshConfigQuery {
         withHash.addAll(2, List.of("-o", HASH));
         Process process;
         try {
-            process =
-                    new ProcessBuilder(withHash)
-                            .redirectInput(
-                                    ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                            .start();
+            process = new ProcessBuilder(withHash)
+                    .redirectInput(
+                            ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+                    .start();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -174,12 +161,11 @@ public final class SshConfigQuery {
             }
             String text = out.join();
             if (process.exitValue() != 0) {
-                List<String> lines = err.join().lines().filter(l -> !l.isBlank()).toList();
+                List<String> lines =
+                        err.join().lines().filter(l -> !l.isBlank()).toList();
                 throw unusable(question, command)
                         .why(reason(lines).orElse("exit status " + process.exitValue()))
-                        .help(
-                                "fix the configuration until this command succeeds: "
-                                        + String.join(" ", command))
+                        .help("fix the configuration until this command succeeds: " + String.join(" ", command))
                         .evidence(lines);
             }
             return Optional.of(text);
@@ -201,23 +187,18 @@ public final class SshConfigQuery {
 
     private static java.util.concurrent.CompletableFuture<String> read(java.io.InputStream stream) {
         var text = new java.util.concurrent.CompletableFuture<String>();
-        Thread.ofVirtual()
-                .name("ssh -G")
-                .start(() -> {
-                    try (stream) {
-                        text.complete(
-                                new String(stream.readNBytes(1 << 20), StandardCharsets.UTF_8));
-                    } catch (IOException e) {
-                        text.complete("");
-                    }
-                });
+        Thread.ofVirtual().name("ssh -G").start(() -> {
+            try (stream) {
+                text.complete(new String(stream.readNBytes(1 << 20), StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                text.complete("");
+            }
+        });
         return text;
     }
 
     private static Failure unusable(Query question, List<String> command) {
-        return Failure.of(
-                        Failure.Kind.UNREACHABLE,
-                        "the ssh configuration for " + question.address + " cannot be read")
+        return Failure.of(Failure.Kind.UNREACHABLE, "the ssh configuration for " + question.address + " cannot be read")
                 .evidence(List.of(String.join(" ", command)));
     }
 }

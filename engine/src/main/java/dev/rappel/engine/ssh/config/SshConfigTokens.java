@@ -39,8 +39,8 @@ record SshConfigTokens(
     String expand(String text, Map<Character, String> more) {
         String filled = replace(local.withHome(text), more);
         Matcher variable = VARIABLE.matcher(filled);
-        return variable.replaceAll(found ->
-                Matcher.quoteReplacement(local.variable(found.group(1)).orElse(found.group())));
+        return variable.replaceAll(
+                found -> Matcher.quoteReplacement(local.variable(found.group(1)).orElse(found.group())));
     }
 
     /** Expands only {@code %} tokens, for a command whose shell expands the rest. */

@@ -76,9 +76,7 @@ public record SshSettings(
 
     /** Returns the name to look up in {@code known_hosts}. */
     public KnownHosts.HostName knownAs() {
-        return hostKeyAlias
-                .map(KnownHosts.HostName::alias)
-                .orElseGet(() -> KnownHosts.HostName.of(address, port));
+        return hostKeyAlias.map(KnownHosts.HostName::alias).orElseGet(() -> KnownHosts.HostName.of(address, port));
     }
 
     /** {@code user@address:port}. */

@@ -50,15 +50,6 @@ public record SshTarget(
 
     /** Returns a copy with different ssh arguments. */
     public SshTarget withArguments(List<String> newArguments) {
-        return new SshTarget(
-                name,
-                address,
-                port,
-                user,
-                keyFile,
-                password,
-                becomePassword,
-                newArguments,
-                timeout);
+        return new SshTarget(name, address, port, user, keyFile, password, becomePassword, newArguments, timeout);
     }
 }

@@ -30,17 +30,12 @@ public record AlgorithmMismatch(String option, List<String> ours, List<String> t
             return Optional.empty();
         }
         String kind = matcher.group("kind");
-        String option =
-                kind.startsWith("KeyExchange")
-                        ? "KexAlgorithms"
-                        : kind.startsWith("HostKey")
-                                ? "HostKeyAlgorithms"
-                                : kind.contains("Cipher")
-                                        ? "Ciphers"
-                                        : kind.contains("MAC") ? "MACs" : "Compression";
-        return Optional.of(
-                new AlgorithmMismatch(
-                        option, list(matcher.group("ours")), list(matcher.group("theirs"))));
+        String option = kind.startsWith("KeyExchange")
+                ? "KexAlgorithms"
+                : kind.startsWith("HostKey")
+                        ? "HostKeyAlgorithms"
+                        : kind.contains("Cipher") ? "Ciphers" : kind.contains("MAC") ? "MACs" : "Compression";
+        return Optional.of(new AlgorithmMismatch(option, list(matcher.group("ours")), list(matcher.group("theirs"))));
     }
 
     private static List<String> list(String names) {
@@ -48,8 +43,7 @@ public record AlgorithmMismatch(String option, List<String> ours, List<String> t
     }
 
     public String why() {
-        return "no common %s: the host's sshd offers only %s"
-                .formatted(option, String.join(", ", theirs));
+        return "no common %s: the host's sshd offers only %s".formatted(option, String.join(", ", theirs));
     }
 
     public String help() {

@@ -28,8 +28,7 @@ public final class CertificateValidity {
     /** Parses a certificate; returns empty for a plain key or a malformed blob. */
     public static Optional<Certificate<?>> read(PublicKeyBlob key) {
         try {
-            return new Buffer.PlainBuffer(key.bytes()).readPublicKey()
-                            instanceof Certificate<?> certificate
+            return new Buffer.PlainBuffer(key.bytes()).readPublicKey() instanceof Certificate<?> certificate
                     ? Optional.of(certificate)
                     : Optional.empty();
         } catch (Buffer.BufferException | RuntimeException e) {

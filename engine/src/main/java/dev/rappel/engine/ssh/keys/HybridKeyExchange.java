@@ -82,22 +82,18 @@ final class HybridKeyExchange extends KeyExchangeBase {
         }
 
         static Capsule mlkem768() {
-            AsymmetricCipherKeyPair pair =
-                    pair(
-                            new MLKEMKeyPairGenerator(),
-                            new MLKEMKeyGenerationParameters(
-                                    new SecureRandom(), MLKEMParameters.ml_kem_768));
+            AsymmetricCipherKeyPair pair = pair(
+                    new MLKEMKeyPairGenerator(),
+                    new MLKEMKeyGenerationParameters(new SecureRandom(), MLKEMParameters.ml_kem_768));
             return new Capsule(
                     ((MLKEMPublicKeyParameters) pair.getPublic()).getEncoded(),
                     new MLKEMExtractor((MLKEMPrivateKeyParameters) pair.getPrivate()));
         }
 
         static Capsule sntrup761() {
-            AsymmetricCipherKeyPair pair =
-                    pair(
-                            new SNTRUPrimeKeyPairGenerator(),
-                            new SNTRUPrimeKeyGenerationParameters(
-                                    new SecureRandom(), SNTRUPrimeParameters.sntrup761));
+            AsymmetricCipherKeyPair pair = pair(
+                    new SNTRUPrimeKeyPairGenerator(),
+                    new SNTRUPrimeKeyGenerationParameters(new SecureRandom(), SNTRUPrimeParameters.sntrup761));
             return new Capsule(
                     ((SNTRUPrimePublicKeyParameters) pair.getPublic()).getEncoded(),
                     new SNTRUPrimeKEMExtractor((SNTRUPrimePrivateKeyParameters) pair.getPrivate()));
@@ -131,8 +127,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
     }
 
     private final Capsule capsule;
-    private final X25519PrivateKeyParameters curve =
-            new X25519PrivateKeyParameters(new SecureRandom());
+    private final X25519PrivateKeyParameters curve = new X25519PrivateKeyParameters(new SecureRandom());
     private final byte[] sent;
     private BigInteger key = BigInteger.ZERO;
 
@@ -144,11 +139,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
 
     @Override
     public void init(
-            Transport transport,
-            String serverVersion,
-            String clientVersion,
-            byte[] serverOffer,
-            byte[] clientOffer)
+            Transport transport, String serverVersion, String clientVersion, byte[] serverOffer, byte[] clientOffer)
             throws GeneralSecurityException, TransportException {
         super.init(transport, serverVersion, clientVersion, serverOffer, clientOffer);
         digest.init();
@@ -156,8 +147,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
     }
 
     @Override
-    public boolean next(Message message, SSHPacket packet)
-            throws GeneralSecurityException, TransportException {
+    public boolean next(Message message, SSHPacket packet) throws GeneralSecurityException, TransportException {
         if (message != Message.KEXDH_31) {
             throw failed("unexpected " + message);
         }
@@ -167,14 +157,12 @@ final class HybridKeyExchange extends KeyExchangeBase {
             byte[] signed = packet.readBytes();
             hostKey = new Buffer.PlainBuffer(hostKeyBlob).readPublicKey();
             key = new Key(digested(secrets(reply)));
-            H =
-                    digested(
-                            initializedBuffer()
-                                    .putString(hostKeyBlob)
-                                    .putBytes(sent)
-                                    .putBytes(reply)
-                                    .putMPInt(key)
-                                    .getCompactData());
+            H = digested(initializedBuffer()
+                    .putString(hostKeyBlob)
+                    .putBytes(sent)
+                    .putBytes(reply)
+                    .putMPInt(key)
+                    .getCompactData());
             check(signed);
             return true;
         } catch (Buffer.BufferException e) {
@@ -185,15 +173,11 @@ final class HybridKeyExchange extends KeyExchangeBase {
     private byte[] secrets(byte[] reply) throws TransportException {
         int length = capsule.opener.getEncapsulationLength();
         if (reply.length != length + X25519PublicKeyParameters.KEY_SIZE) {
-            throw failed(
-                    "the host's key exchange reply has an invalid length of "
-                            + reply.length
-                            + " bytes");
+            throw failed("the host's key exchange reply has an invalid length of " + reply.length + " bytes");
         }
         byte[] agreed = new byte[X25519PrivateKeyParameters.SECRET_SIZE];
         curve.generateSecret(new X25519PublicKeyParameters(reply, length), agreed, 0);
-        return Arrays.concatenate(
-                capsule.opener.extractSecret(Arrays.copyOf(reply, length)), agreed);
+        return Arrays.concatenate(capsule.opener.extractSecret(Arrays.copyOf(reply, length)), agreed);
     }
 
     private byte[] digested(byte[] bytes) {
@@ -203,8 +187,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
 
     private void check(byte[] signed) throws TransportException {
         Signature signature = trans.getHostKeyAlgorithm().newSignature();
-        PublicKey signer =
-                hostKey instanceof Certificate<?> certificate ? certificate.getKey() : hostKey;
+        PublicKey signer = hostKey instanceof Certificate<?> certificate ? certificate.getKey() : hostKey;
         signature.initVerify(signer);
         signature.update(H, 0, H.length);
         if (!signature.verify(signed)) {

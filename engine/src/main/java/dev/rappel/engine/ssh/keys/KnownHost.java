@@ -55,8 +55,7 @@ public record KnownHost(Path file, int line, Marker marker, String hosts, String
         try {
             PublicKeyBlob key = new PublicKeyBlob(Base64.getDecoder().decode(fields[at + 2]));
             return key.type().equals(Optional.of(fields[at + 1]))
-                    ? Optional.of(
-                            new KnownHost(file, number, marker, fields[at], fields[at + 1], key))
+                    ? Optional.of(new KnownHost(file, number, marker, fields[at], fields[at + 1], key))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();

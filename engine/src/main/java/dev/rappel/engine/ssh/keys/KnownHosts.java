@@ -81,9 +81,7 @@ public final class KnownHosts {
     /** Checks the key that a host presented. */
     public Verdict check(HostName host, PublicKeyBlob key) {
         for (KnownHost line : lines) {
-            if (line.marker() == KnownHost.Marker.REVOKED
-                    && line.key().equals(key)
-                    && host.anyName(line::isFor)) {
+            if (line.marker() == KnownHost.Marker.REVOKED && line.key().equals(key) && host.anyName(line::isFor)) {
                 return new Verdict.Revoked(line);
             }
         }
@@ -121,10 +119,7 @@ public final class KnownHosts {
     public List<String> algorithms(HostName host) {
         Set<String> names = new LinkedHashSet<>();
         boolean signed =
-                lines.stream()
-                        .anyMatch(l ->
-                                l.marker() == KnownHost.Marker.CERT_AUTHORITY
-                                        && host.anyName(l::isFor));
+                lines.stream().anyMatch(l -> l.marker() == KnownHost.Marker.CERT_AUTHORITY && host.anyName(l::isFor));
         if (signed) {
             names.addAll(SshAlgorithms.certificates());
         }

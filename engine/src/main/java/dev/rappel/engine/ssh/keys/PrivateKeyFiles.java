@@ -100,28 +100,25 @@ public final class PrivateKeyFiles {
             return new Loaded.Missing();
         }
         if (isSecurityKey(file)) {
-            return new Loaded.Bad(
-                    "it is a FIDO security key, which can only be used through the agent");
+            return new Loaded.Bad("it is a FIDO security key, which can only be used through the agent");
         }
         boolean[] asked = {false};
-        PasswordFinder finder =
-                new PasswordFinder() {
-                    @Override
-                    public char[] reqPassword(Resource<?> resource) {
-                        asked[0] = true;
-                        return passphrase.map(char[]::clone).orElse(new char[0]);
-                    }
+        PasswordFinder finder = new PasswordFinder() {
+            @Override
+            public char[] reqPassword(Resource<?> resource) {
+                asked[0] = true;
+                return passphrase.map(char[]::clone).orElse(new char[0]);
+            }
 
-                    @Override
-                    public boolean shouldRetry(Resource<?> resource) {
-                        return false;
-                    }
-                };
+            @Override
+            public boolean shouldRetry(Resource<?> resource) {
+                return false;
+            }
+        };
         try {
             KeyFormat format = KeyProviderUtil.detectKeyFileFormat(file.toFile());
             FileKeyProvider provider =
-                    Factory.Named.Util.create(
-                            config.getFileKeyProviderFactories(), format.toString());
+                    Factory.Named.Util.create(config.getFileKeyProviderFactories(), format.toString());
             if (provider == null) {
                 return new Loaded.Bad("it is not a private key in a supported format");
             }
@@ -143,7 +140,8 @@ public final class PrivateKeyFiles {
     private static PrivateKey wellFormed(PrivateKey key) throws GeneralSecurityException {
         if (key instanceof EdECPrivateKey ed && ed.getBytes().isPresent()) {
             return KeyFactory.getInstance("Ed25519")
-                    .generatePrivate(new EdECPrivateKeySpec(ed.getParams(), ed.getBytes().get()));
+                    .generatePrivate(
+                            new EdECPrivateKeySpec(ed.getParams(), ed.getBytes().get()));
         }
         return key;
     }
@@ -154,10 +152,8 @@ public final class PrivateKeyFiles {
      */
     private static String reason(Exception e) {
         String message = String.valueOf(e.getMessage());
-        boolean quotes =
-                message.contains("[")
-                        || Arrays.stream(message.split(" ", -1))
-                                .anyMatch(word -> word.length() > MAX_WORD_LENGTH);
+        boolean quotes = message.contains("[")
+                || Arrays.stream(message.split(" ", -1)).anyMatch(word -> word.length() > MAX_WORD_LENGTH);
         return quotes ? INCOMPLETE : message;
     }
 
@@ -167,15 +163,15 @@ public final class PrivateKeyFiles {
      */
     public static Optional<PublicKeyBlob> publicKey(Path file) {
         return readCompanion(file, ".pub")
-                .or(() ->
-                        text(file)
-                                .flatMap(t ->
-                                        PublicKeyBlob.ofLine(t).or(() -> embeddedPublicKey(t))));
+                .or(() -> text(file).flatMap(t -> PublicKeyBlob.ofLine(t).or(() -> embeddedPublicKey(t))));
     }
 
     /** Whether the key needs a FIDO device to sign ({@code ssh-keygen -t ed25519-sk}). */
     public static boolean isSecurityKey(Path file) {
-        return publicKey(file).flatMap(PublicKeyBlob::type).filter(t -> t.startsWith("sk-")).isPresent();
+        return publicKey(file)
+                .flatMap(PublicKeyBlob::type)
+                .filter(t -> t.startsWith("sk-"))
+                .isPresent();
     }
 
     /** Extracts the public key from a private key file (OpenSSH's {@code PROTOCOL.key}). */
@@ -187,9 +183,7 @@ public final class PrivateKeyFiles {
         }
         try {
             Buffer.PlainBuffer all =
-                    new Buffer.PlainBuffer(
-                            Base64.getMimeDecoder()
-                                    .decode(text.substring(begin + BEGIN.length(), end)));
+                    new Buffer.PlainBuffer(Base64.getMimeDecoder().decode(text.substring(begin + BEGIN.length(), end)));
             all.readRawBytes(new byte["openssh-key-v1\0".length()]);
             for (String _ : List.of("cipher", "kdf", "options of the kdf")) {
                 byte[] _ = all.readBytes();
@@ -227,17 +221,19 @@ public final class PrivateKeyFiles {
         String type = KeyType.fromKey(key.secret()).toString();
         String algorithm = LoginKey.algorithm(type);
         return data -> {
-            Signature signature =
-                    config.getKeyAlgorithms().stream()
-                            .filter(a -> a.getName().equals(algorithm))
-                            .findFirst()
-                            .orElseThrow(() -> new IOException("cannot sign with key type " + type))
-                            .create()
-                            .newSignature();
+            Signature signature = config.getKeyAlgorithms().stream()
+                    .filter(a -> a.getName().equals(algorithm))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("cannot sign with key type " + type))
+                    .create()
+                    .newSignature();
             signature.initSign(key.secret());
             signature.update(data);
             byte[] signed = signature.encode(signature.sign());
-            return new Buffer.PlainBuffer().putString(algorithm).putBytes(signed).getCompactData();
+            return new Buffer.PlainBuffer()
+                    .putString(algorithm)
+                    .putBytes(signed)
+                    .getCompactData();
         };
     }
 }

@@ -30,9 +30,7 @@ public final class PublicKeyBlob {
         }
         try {
             PublicKeyBlob blob = new PublicKeyBlob(Base64.getDecoder().decode(fields[1]));
-            return blob.type().equals(Optional.of(fields[0]))
-                    ? Optional.of(blob)
-                    : Optional.empty();
+            return blob.type().equals(Optional.of(fields[0])) ? Optional.of(blob) : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

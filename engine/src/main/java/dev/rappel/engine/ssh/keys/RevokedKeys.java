@@ -41,8 +41,7 @@ public final class RevokedKeys {
     public static RevokedKeys read(Path file) throws IOException {
         byte[] all = Files.readAllBytes(file);
         RevokedKeys revoked = new RevokedKeys();
-        if (all.length >= MAGIC.length
-                && ByteBuffer.wrap(all, 0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC))) {
+        if (all.length >= MAGIC.length && ByteBuffer.wrap(all, 0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC))) {
             revoked.list(new Buffer.PlainBuffer(all));
         } else {
             revoked.lines(new String(all, StandardCharsets.ISO_8859_1));
@@ -53,11 +52,8 @@ public final class RevokedKeys {
     private void lines(String text) throws IOException {
         for (String line : text.lines().map(String::strip).toList()) {
             if (!line.isEmpty() && !line.startsWith("#")) {
-                keys.add(
-                        PublicKeyBlob.ofLine(line)
-                                .orElseThrow(() ->
-                                        new IOException(
-                                                "it contains a line that is not a public key")));
+                keys.add(PublicKeyBlob.ofLine(line)
+                        .orElseThrow(() -> new IOException("it contains a line that is not a public key")));
             }
         }
     }
@@ -89,8 +85,7 @@ public final class RevokedKeys {
         }
     }
 
-    private static void each(Buffer.PlainBuffer section, Set<PublicKeyBlob> into)
-            throws IOException {
+    private static void each(Buffer.PlainBuffer section, Set<PublicKeyBlob> into) throws IOException {
         while (section.available() > 0) {
             into.add(new PublicKeyBlob(section.readBytes()));
         }
@@ -105,55 +100,47 @@ public final class RevokedKeys {
 
     private void certificates(Buffer.PlainBuffer section) throws IOException {
         byte[] key = section.readBytes();
-        Optional<PublicKeyBlob> authority =
-                key.length == 0 ? Optional.empty() : Optional.of(new PublicKeyBlob(key));
+        Optional<PublicKeyBlob> authority = key.length == 0 ? Optional.empty() : Optional.of(new PublicKeyBlob(key));
         byte[] _ = section.readBytes();
         while (section.available() > 0) {
             int type = section.readByte() & 0xff;
             Buffer.PlainBuffer subsection = new Buffer.PlainBuffer(section.readBytes());
-            Predicate<Issued> matches =
-                    switch (type) {
-                        case 0x20 -> {
-                            Set<BigInteger> serials = new HashSet<>();
-                            while (subsection.available() > 0) {
-                                serials.add(subsection.readUInt64AsBigInteger());
-                            }
-                            yield c -> serials.contains(c.serial());
-                        }
-                        case 0x21 -> {
-                            BigInteger first = subsection.readUInt64AsBigInteger();
-                            BigInteger last = subsection.readUInt64AsBigInteger();
-                            yield c ->
-                                    c.serial().compareTo(first) >= 0
-                                            && c.serial().compareTo(last) <= 0;
-                        }
-                        case 0x22 -> {
-                            BigInteger offset = subsection.readUInt64AsBigInteger();
-                            BigInteger bits = subsection.readMPInt();
-                            yield c -> {
-                                BigInteger at = c.serial().subtract(offset);
-                                return at.signum() >= 0
-                                        && at.bitLength() < Integer.SIZE
-                                        && bits.testBit(at.intValue());
-                            };
-                        }
-                        case 0x23 -> {
-                            Set<String> ids = new HashSet<>();
-                            while (subsection.available() > 0) {
-                                ids.add(subsection.readString());
-                            }
-                            yield c -> ids.contains(c.id());
-                        }
-                        case 0x39 -> {
-                            extension(subsection);
-                            yield _ -> false;
-                        }
-                        default ->
-                                throw new IOException(
-                                        "unsupported KRL certificate section type " + type);
+            Predicate<Issued> matches = switch (type) {
+                case 0x20 -> {
+                    Set<BigInteger> serials = new HashSet<>();
+                    while (subsection.available() > 0) {
+                        serials.add(subsection.readUInt64AsBigInteger());
+                    }
+                    yield c -> serials.contains(c.serial());
+                }
+                case 0x21 -> {
+                    BigInteger first = subsection.readUInt64AsBigInteger();
+                    BigInteger last = subsection.readUInt64AsBigInteger();
+                    yield c -> c.serial().compareTo(first) >= 0 && c.serial().compareTo(last) <= 0;
+                }
+                case 0x22 -> {
+                    BigInteger offset = subsection.readUInt64AsBigInteger();
+                    BigInteger bits = subsection.readMPInt();
+                    yield c -> {
+                        BigInteger at = c.serial().subtract(offset);
+                        return at.signum() >= 0 && at.bitLength() < Integer.SIZE && bits.testBit(at.intValue());
                     };
-            certificates.add(c ->
-                    authority.filter(a -> !a.equals(c.authority())).isEmpty() && matches.test(c));
+                }
+                case 0x23 -> {
+                    Set<String> ids = new HashSet<>();
+                    while (subsection.available() > 0) {
+                        ids.add(subsection.readString());
+                    }
+                    yield c -> ids.contains(c.id());
+                }
+                case 0x39 -> {
+                    extension(subsection);
+                    yield _ -> false;
+                }
+                default -> throw new IOException("unsupported KRL certificate section type " + type);
+            };
+            certificates.add(
+                    c -> authority.filter(a -> !a.equals(c.authority())).isEmpty() && matches.test(c));
         }
     }
 
@@ -161,8 +148,7 @@ public final class RevokedKeys {
     public boolean has(PublicKeyBlob key) {
         return keys.contains(key)
                 || (!hashes.isEmpty()
-                        && (hashes.contains(hash("SHA-1", key))
-                                || hashes.contains(hash("SHA-256", key))));
+                        && (hashes.contains(hash("SHA-1", key)) || hashes.contains(hash("SHA-256", key))));
     }
 
     /** Whether a certificate is revoked by serial number or key ID. */

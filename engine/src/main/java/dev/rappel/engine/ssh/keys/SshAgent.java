@@ -36,13 +36,11 @@ public final class SshAgent {
 
     /** Lists the agent's keys, in its order. */
     public List<Identity> identities() throws IOException {
-        Buffer.PlainBuffer response =
-                send(new Buffer.PlainBuffer().putByte((byte) REQUEST_IDENTITIES), IDENTITIES);
+        Buffer.PlainBuffer response = send(new Buffer.PlainBuffer().putByte((byte) REQUEST_IDENTITIES), IDENTITIES);
         long count = response.readUInt32();
         List<Identity> identities = new ArrayList<>();
         for (long i = 0; i < count; i++) {
-            identities.add(
-                    new Identity(new PublicKeyBlob(response.readBytes()), response.readString()));
+            identities.add(new Identity(new PublicKeyBlob(response.readBytes()), response.readString()));
         }
         return identities;
     }
@@ -64,7 +62,8 @@ public final class SshAgent {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
                 Watchdog _ = Watchdog.of(channel)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
-            ByteBuffer out = ByteBuffer.allocate(4 + body.length).putInt(body.length).put(body);
+            ByteBuffer out =
+                    ByteBuffer.allocate(4 + body.length).putInt(body.length).put(body);
             out.flip();
             while (out.hasRemaining()) {
                 channel.write(out);
@@ -90,16 +89,14 @@ public final class SshAgent {
      */
     private record Watchdog(Thread thread) implements AutoCloseable {
         static Watchdog of(SocketChannel channel) {
-            return new Watchdog(
-                    Thread.ofVirtual()
-                            .start(() -> {
-                                try {
-                                    Thread.sleep(TIMEOUT);
-                                    channel.close();
-                                } catch (InterruptedException | IOException e) {
-                                    // The agent responded in time.
-                                }
-                            }));
+            return new Watchdog(Thread.ofVirtual().start(() -> {
+                try {
+                    Thread.sleep(TIMEOUT);
+                    channel.close();
+                } catch (InterruptedException | IOException e) {
+                    // The agent responded in time.
+                }
+            }));
         }
 
         @Override

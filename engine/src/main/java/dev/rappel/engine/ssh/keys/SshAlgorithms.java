@@ -28,60 +28,48 @@ import org.slf4j.helpers.NOPLogger;
 
 /** The supported algorithms, as one SSHJ configuration shared by all connections of a run. */
 public final class SshAlgorithms {
-    private static final List<Factory.Named<Cipher>> CIPHERS =
-            List.of(
-                    GcmCiphers.AES128GCM(),
-                    GcmCiphers.AES256GCM(),
-                    BlockCiphers.AES128CTR(),
-                    BlockCiphers.AES256CTR(),
-                    ChachaPolyCiphers.CHACHA_POLY_OPENSSH());
+    private static final List<Factory.Named<Cipher>> CIPHERS = List.of(
+            GcmCiphers.AES128GCM(),
+            GcmCiphers.AES256GCM(),
+            BlockCiphers.AES128CTR(),
+            BlockCiphers.AES256CTR(),
+            ChachaPolyCiphers.CHACHA_POLY_OPENSSH());
 
     /**
      * Host certificate algorithms in order of preference. SSHJ's own RSA variants only use SHA-1.
      */
-    private static final List<Factory.Named<KeyAlgorithm>> CERTIFICATES =
-            List.of(
-                    KeyAlgorithms.EdDSA25519CertV01(),
-                    KeyAlgorithms.ECDSASHANistp256CertV01(),
-                    KeyAlgorithms.ECDSASHANistp384CertV01(),
-                    KeyAlgorithms.ECDSASHANistp521CertV01(),
-                    new KeyAlgorithms.Factory(
-                            "rsa-sha2-512-cert-v01@openssh.com",
-                            new SignatureRSA.FactoryRSASHA512(),
-                            KeyType.RSA_CERT),
-                    new KeyAlgorithms.Factory(
-                            "rsa-sha2-256-cert-v01@openssh.com",
-                            new SignatureRSA.FactoryRSASHA256(),
-                            KeyType.RSA_CERT));
+    private static final List<Factory.Named<KeyAlgorithm>> CERTIFICATES = List.of(
+            KeyAlgorithms.EdDSA25519CertV01(),
+            KeyAlgorithms.ECDSASHANistp256CertV01(),
+            KeyAlgorithms.ECDSASHANistp384CertV01(),
+            KeyAlgorithms.ECDSASHANistp521CertV01(),
+            new KeyAlgorithms.Factory(
+                    "rsa-sha2-512-cert-v01@openssh.com", new SignatureRSA.FactoryRSASHA512(), KeyType.RSA_CERT),
+            new KeyAlgorithms.Factory(
+                    "rsa-sha2-256-cert-v01@openssh.com", new SignatureRSA.FactoryRSASHA256(), KeyType.RSA_CERT));
 
     private static final List<Factory.Named<MAC>> MACS =
-            List.of(
-                    Macs.HMACSHA2256Etm(),
-                    Macs.HMACSHA2512Etm(),
-                    Macs.HMACSHA2256(),
-                    Macs.HMACSHA2512());
+            List.of(Macs.HMACSHA2256Etm(), Macs.HMACSHA2512Etm(), Macs.HMACSHA2256(), Macs.HMACSHA2512());
 
     /**
      * MACs that are advertised but not implemented. Negotiation needs a common MAC even for ciphers
      * that use none (AES-GCM and ChaCha20-Poly1305; OpenSSH's PROTOCOL, 1.6 and 1.7), so hosts that
      * allow only these MACs are reachable with such a cipher.
      */
-    private static final List<String> UNUSED_MACS =
-            List.of(
-                    "umac-128-etm@openssh.com",
-                    "umac-64-etm@openssh.com",
-                    "umac-128@openssh.com",
-                    "umac-64@openssh.com",
-                    "hmac-sha1-etm@openssh.com",
-                    "hmac-sha1");
+    private static final List<String> UNUSED_MACS = List.of(
+            "umac-128-etm@openssh.com",
+            "umac-64-etm@openssh.com",
+            "umac-128@openssh.com",
+            "umac-64@openssh.com",
+            "hmac-sha1-etm@openssh.com",
+            "hmac-sha1");
 
     /** A MAC that can be negotiated but not used. */
     private record UnusedMac(String getName) implements Factory.Named<MAC> {
         @Override
         public MAC create() {
-            throw new SSHRuntimeException(
-                    AlgorithmMismatch.FORM.formatted(
-                            "MACAlgorithms", Factory.Named.Util.getNames(MACS), List.of(getName)));
+            throw new SSHRuntimeException(AlgorithmMismatch.FORM.formatted(
+                    "MACAlgorithms", Factory.Named.Util.getNames(MACS), List.of(getName)));
         }
     }
 
@@ -99,45 +87,42 @@ public final class SshAlgorithms {
      */
     public static Config offered() {
         SshCryptoProvider.use();
-        DefaultConfig config =
-                new DefaultConfig() {
-                    // The default implementation probes every cipher, which takes 0.1 s.
-                    @Override
-                    protected void initCipherFactories() {
-                        setCipherFactories(CIPHERS);
-                    }
-                };
+        DefaultConfig config = new DefaultConfig() {
+            // The default implementation probes every cipher, which takes 0.1 s.
+            @Override
+            protected void initCipherFactories() {
+                setCipherFactories(CIPHERS);
+            }
+        };
         config.setLoggerFactory(SILENT);
         config.setRandomFactory(new SingletonRandomFactory(RandomPadding::new));
         config.setVersion("Rappel");
-        config.setKeyExchangeFactories(
-                List.of(
-                        new Curve25519SHA256.Factory(),
-                        new Curve25519SHA256.FactoryLibSsh(),
-                        new ECDHNistP.Factory256(),
-                        new ECDHNistP.Factory384(),
-                        new ECDHNistP.Factory521(),
-                        DHGroups.Group16SHA512(),
-                        DHGroups.Group18SHA512(),
-                        DHGroups.Group14SHA256(),
-                        new DHGexSHA256.Factory(),
-                        // Slower, so only chosen for hosts that accept nothing else.
-                        HybridKeyExchange.MLKEM768,
-                        HybridKeyExchange.SNTRUP761,
-                        HybridKeyExchange.SNTRUP761_OPENSSH));
-        config.setMACFactories(
-                Stream.concat(MACS.stream(), UNUSED_MACS.stream().map(UnusedMac::new)).toList());
-        config.setKeyAlgorithms(
-                Stream.concat(
-                                Stream.of(
-                                        KeyAlgorithms.EdDSA25519(),
-                                        KeyAlgorithms.ECDSASHANistp256(),
-                                        KeyAlgorithms.ECDSASHANistp384(),
-                                        KeyAlgorithms.ECDSASHANistp521(),
-                                        KeyAlgorithms.RSASHA512(),
-                                        KeyAlgorithms.RSASHA256()),
-                                CERTIFICATES.stream())
-                        .toList());
+        config.setKeyExchangeFactories(List.of(
+                new Curve25519SHA256.Factory(),
+                new Curve25519SHA256.FactoryLibSsh(),
+                new ECDHNistP.Factory256(),
+                new ECDHNistP.Factory384(),
+                new ECDHNistP.Factory521(),
+                DHGroups.Group16SHA512(),
+                DHGroups.Group18SHA512(),
+                DHGroups.Group14SHA256(),
+                new DHGexSHA256.Factory(),
+                // Slower, so only chosen for hosts that accept nothing else.
+                HybridKeyExchange.MLKEM768,
+                HybridKeyExchange.SNTRUP761,
+                HybridKeyExchange.SNTRUP761_OPENSSH));
+        config.setMACFactories(Stream.concat(MACS.stream(), UNUSED_MACS.stream().map(UnusedMac::new))
+                .toList());
+        config.setKeyAlgorithms(Stream.concat(
+                        Stream.of(
+                                KeyAlgorithms.EdDSA25519(),
+                                KeyAlgorithms.ECDSASHANistp256(),
+                                KeyAlgorithms.ECDSASHANistp384(),
+                                KeyAlgorithms.ECDSASHANistp521(),
+                                KeyAlgorithms.RSASHA512(),
+                                KeyAlgorithms.RSASHA256()),
+                        CERTIFICATES.stream())
+                .toList());
         // HostKeyCheck verifies certificates, including their type.
         config.setVerifyHostKeyCertificates(false);
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
@@ -145,16 +130,15 @@ public final class SshAlgorithms {
     }
 
     /** Silences SSHJ, which logs a stack trace for every failure that it also throws. */
-    private static final LoggerFactory SILENT =
-            new LoggerFactory() {
-                @Override
-                public Logger getLogger(String name) {
-                    return NOPLogger.NOP_LOGGER;
-                }
+    private static final LoggerFactory SILENT = new LoggerFactory() {
+        @Override
+        public Logger getLogger(String name) {
+            return NOPLogger.NOP_LOGGER;
+        }
 
-                @Override
-                public Logger getLogger(Class<?> type) {
-                    return NOPLogger.NOP_LOGGER;
-                }
-            };
+        @Override
+        public Logger getLogger(Class<?> type) {
+            return NOPLogger.NOP_LOGGER;
+        }
+    };
 }

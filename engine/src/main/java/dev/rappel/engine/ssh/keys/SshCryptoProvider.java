@@ -26,17 +26,12 @@ final class SshCryptoProvider extends Provider {
 
     /** The services taken from Conscrypt, in addition to signatures. */
     private static final Set<String> CONSCRYPT_SERVICES =
-            Set.of(
-                    "KeyPairGenerator X25519",
-                    "KeyFactory X25519",
-                    "KeyAgreement X25519",
-                    "Cipher AES/GCM/NoPadding");
+            Set.of("KeyPairGenerator X25519", "KeyFactory X25519", "KeyAgreement X25519", "Cipher AES/GCM/NoPadding");
 
     /**
      * OpenSSH's ChaCha20 variant with an 8-byte nonce; the other providers only implement RFC 8439.
      */
-    private static final Set<String> BOUNCY_CASTLE_SERVICES =
-            Set.of("Cipher CHACHA", "Mac POLY1305");
+    private static final Set<String> BOUNCY_CASTLE_SERVICES = Set.of("Cipher CHACHA", "Mac POLY1305");
 
     /** Initialized lazily, because that takes 0.1 s. */
     private static final class BouncyCastle {

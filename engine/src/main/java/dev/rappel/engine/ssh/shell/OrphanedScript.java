@@ -22,49 +22,47 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
      * connection has an sshd ancestor, as this script does. A shell without a script is already
      * exiting.
      */
-    public static final String FIND =
-            ProcessTree.FUNCTIONS
-                    + """
-                    word=$1
-                    read -r line <"/proc/$PPID/stat" || exit 0
-                    above=${line#*'('}
-                    above=${above%')'*}
-                    connected() {
-                      up=$1
-                      while [ "$up" -gt 1 ]; do
-                        read -r line <"/proc/$up/stat" || return 1
-                        name=${line#*'('}
-                        case ${name%')'*} in "$above" | sshd* | dropbear*) return 0 ;; esac
-                        set -- ${line##*) }
-                        up=$2
-                      done
-                      return 1
-                    }
-                    tell() {
-                      read -r boot </proc/sys/kernel/random/boot_id
-                      user=$(stat -c %U "/proc/$top")
-                      pids= names=
-                      for p in $(members "$top"); do
-                        read -r line <"/proc/$p/stat" || continue
-                        pids=$pids,$p
-                        name=${line#*'('}
-                        if [ "$p" = "$top" ]; then set -- ${line##*) }; else names="$names, ${name%')'*}"; fi
-                      done
-                      echo "$word left $top ${20} $boot $user ${pids#,} ${names#, }"
-                    }
-                    for f in $(grep -alzx "rappel-[w]ork-[0-9]*" /proc/[0-9]*/cmdline); do
-                      top=${f#/proc/}
-                      top=${top%/*}
-                      ! connected "$top" && grep -aqzx "rappel-work-$top" "$f" || continue
-                      n=0
-                      while [ -d "/proc/$top" ] && [ $n -lt 5 ]; do
-                        meet
-                        [ $child = none ] || { tell; break; }
-                        sleep 0.1
-                        n=$((n + 1))
-                      done
-                    done
-                    """;
+    public static final String FIND = ProcessTree.FUNCTIONS + """
+        word=$1
+        read -r line <"/proc/$PPID/stat" || exit 0
+        above=${line#*'('}
+        above=${above%')'*}
+        connected() {
+          up=$1
+          while [ "$up" -gt 1 ]; do
+            read -r line <"/proc/$up/stat" || return 1
+            name=${line#*'('}
+            case ${name%')'*} in "$above" | sshd* | dropbear*) return 0 ;; esac
+            set -- ${line##*) }
+            up=$2
+          done
+          return 1
+        }
+        tell() {
+          read -r boot </proc/sys/kernel/random/boot_id
+          user=$(stat -c %U "/proc/$top")
+          pids= names=
+          for p in $(members "$top"); do
+            read -r line <"/proc/$p/stat" || continue
+            pids=$pids,$p
+            name=${line#*'('}
+            if [ "$p" = "$top" ]; then set -- ${line##*) }; else names="$names, ${name%')'*}"; fi
+          done
+          echo "$word left $top ${20} $boot $user ${pids#,} ${names#, }"
+        }
+        for f in $(grep -alzx "rappel-[w]ork-[0-9]*" /proc/[0-9]*/cmdline); do
+          top=${f#/proc/}
+          top=${top%/*}
+          ! connected "$top" && grep -aqzx "rappel-work-$top" "$f" || continue
+          n=0
+          while [ -d "/proc/$top" ] && [ $n -lt 5 ]; do
+            meet
+            [ $child = none ] || { tell; break; }
+            sleep 0.1
+            n=$((n + 1))
+          done
+        done
+        """;
 
     public OrphanedScript {
         processes = List.copyOf(processes);
@@ -74,12 +72,11 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
     public static Optional<OrphanedScript> of(String line) {
         String[] fields = line.split(" ", 7);
         return line.startsWith(LEFT) && fields.length == 7
-                ? Optional.of(
-                        new OrphanedScript(
-                                new ShellProcessId(fields[1], fields[2], fields[3]),
-                                fields[4],
-                                List.of(fields[5].split(",", -1)),
-                                fields[6]))
+                ? Optional.of(new OrphanedScript(
+                        new ShellProcessId(fields[1], fields[2], fields[3]),
+                        fields[4],
+                        List.of(fields[5].split(",", -1)),
+                        fields[6]))
                 : Optional.empty();
     }
 
@@ -103,11 +100,8 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
                         Failure.Kind.LOCKED,
                         "a command left behind by an earlier run is still running on %s"
                                 .formatted(connection.target().name()))
-                .why(
-                        "%s runs as %s, and %s is not permitted to kill it"
-                                .formatted(describe(), user, connection.user()))
-                .help(
-                        "wait for it to finish, or kill it on the host as root or %s: kill -KILL %s"
-                                .formatted(user, String.join(" ", processes)));
+                .why("%s runs as %s, and %s is not permitted to kill it".formatted(describe(), user, connection.user()))
+                .help("wait for it to finish, or kill it on the host as root or %s: kill -KILL %s"
+                        .formatted(user, String.join(" ", processes)));
     }
 }

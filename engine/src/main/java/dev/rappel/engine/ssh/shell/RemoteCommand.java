@@ -50,8 +50,7 @@ public final class RemoteCommand {
     }
 
     /** Starts a command and buffers its output. */
-    static RemoteCommand start(SshConnection connection, String commandLine)
-            throws IOException, InterruptedException {
+    static RemoteCommand start(SshConnection connection, String commandLine) throws IOException, InterruptedException {
         RemoteCommand exec = new RemoteCommand(channel(connection, commandLine));
         exec.read(exec.command.getInputStream(), exec.out);
         exec.read(exec.command.getErrorStream(), exec.err);
@@ -101,19 +100,18 @@ public final class RemoteCommand {
     }
 
     private void read(InputStream stream, PendingBytes into) {
-        Thread.ofVirtual()
-                .start(() -> {
-                    byte[] chunk = new byte[8 * 1024];
-                    try {
-                        int count;
-                        while ((count = stream.read(chunk)) >= 0) {
-                            append(into, chunk, count);
-                        }
-                    } catch (IOException e) {
-                        broken = true;
-                    }
-                    append(into, chunk, -1);
-                });
+        Thread.ofVirtual().start(() -> {
+            byte[] chunk = new byte[8 * 1024];
+            try {
+                int count;
+                while ((count = stream.read(chunk)) >= 0) {
+                    append(into, chunk, count);
+                }
+            } catch (IOException e) {
+                broken = true;
+            }
+            append(into, chunk, -1);
+        });
     }
 
     private void append(PendingBytes into, byte[] chunk, int count) {
@@ -142,8 +140,7 @@ public final class RemoteCommand {
      *
      * @return null on timeout
      */
-    public <T> @Nullable T await(OutputCondition<T> condition, long end)
-            throws InterruptedException {
+    public <T> @Nullable T await(OutputCondition<T> condition, long end) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             while (true) {
@@ -241,20 +238,19 @@ public final class RemoteCommand {
      * its children, which could then not be found again.
      */
     public void abandon() {
-        Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        for (Signal signal : Arrays.asList(Signal.TERM, Signal.KILL)) {
-                            if (!broken && command.isOpen() && !command.isEOF()) {
-                                command.signal(signal);
-                            }
-                        }
-                        command.close();
-                    } catch (IOException e) {
-                        // The channel was closed with the connection.
-                        broken = true;
+        Thread.ofVirtual().start(() -> {
+            try {
+                for (Signal signal : Arrays.asList(Signal.TERM, Signal.KILL)) {
+                    if (!broken && command.isOpen() && !command.isEOF()) {
+                        command.signal(signal);
                     }
-                });
+                }
+                command.close();
+            } catch (IOException e) {
+                // The channel was closed with the connection.
+                broken = true;
+            }
+        });
     }
 
     /**
@@ -268,20 +264,18 @@ public final class RemoteCommand {
         } catch (IOException e) {
             broken = true;
         }
-        return await((o, _) -> o.ended() ? true : null, System.nanoTime() + timeout.toNanos())
-                != null;
+        return await((o, _) -> o.ended() ? true : null, System.nanoTime() + timeout.toNanos()) != null;
     }
 
     /** Closes stdin and the channel asynchronously, letting the command exit on its own. */
     public void finish() {
-        Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        input.close();
-                        command.close();
-                    } catch (IOException e) {
-                        broken = true;
-                    }
-                });
+        Thread.ofVirtual().start(() -> {
+            try {
+                input.close();
+                command.close();
+            } catch (IOException e) {
+                broken = true;
+            }
+        });
     }
 }

@@ -44,11 +44,7 @@ public final class RemoteShell {
     private boolean unfinished;
 
     private RemoteShell(
-            SshConnection connection,
-            RunAs runAs,
-            RemoteCommand exec,
-            String nonce,
-            ShellProcessId process) {
+            SshConnection connection, RunAs runAs, RemoteCommand exec, String nonce, ShellProcessId process) {
         this.connection = connection;
         this.runAs = runAs;
         this.exec = exec;
@@ -56,8 +52,7 @@ public final class RemoteShell {
         this.process = process;
     }
 
-    public static RemoteShell open(SshConnection connection, RunAs runAs)
-            throws Failure, InterruptedException {
+    public static RemoteShell open(SshConnection connection, RunAs runAs) throws Failure, InterruptedException {
         RemoteCommand exec;
         try {
             exec = SudoShell.shell(connection, runAs);
@@ -68,47 +63,37 @@ public final class RemoteShell {
                     .cause(e instanceof OpenFailException ? e : new BrokeWhileOpening(e));
         }
         String nonce = SudoShell.nonce();
-        byte[] begin =
-                """
-                %s
-                echo '
-                %s hello' $self; unset self
-                """
-                        .formatted(ShellProcessId.NAME_ITSELF, nonce)
-                        .getBytes(StandardCharsets.UTF_8);
+        byte[] begin = """
+            %s
+            echo '
+            %s hello' $self; unset self
+            """.formatted(ShellProcessId.NAME_ITSELF, nonce).getBytes(StandardCharsets.UTF_8);
         boolean open = false;
         try {
             int _ = exec.send(begin, begin.length, OPEN_TIMEOUT);
             byte[] hello = ("\n" + nonce + " hello ").getBytes(StandardCharsets.US_ASCII);
-            String words =
-                    exec.await(
-                            (out, err) -> {
-                                int at = out.find(hello);
-                                int end = at < 0 ? -1 : out.lineEnd(at + hello.length);
-                                if (end >= 0) {
-                                    byte[] word = out.copy(at + hello.length, end);
-                                    out.drop(end + 1);
-                                    return new String(word, StandardCharsets.US_ASCII);
-                                }
-                                return out.ended() && err.ended() ? "" : null;
-                            },
-                            System.nanoTime() + OPEN_TIMEOUT.toNanos());
+            String words = exec.await(
+                    (out, err) -> {
+                        int at = out.find(hello);
+                        int end = at < 0 ? -1 : out.lineEnd(at + hello.length);
+                        if (end >= 0) {
+                            byte[] word = out.copy(at + hello.length, end);
+                            out.drop(end + 1);
+                            return new String(word, StandardCharsets.US_ASCII);
+                        }
+                        return out.ended() && err.ended() ? "" : null;
+                    },
+                    System.nanoTime() + OPEN_TIMEOUT.toNanos());
             Optional<ShellProcessId> process = ShellProcessId.of(words == null ? "" : words);
             if (process.isEmpty()) {
-                String why =
-                        exec.broken()
-                                ? "the connection was lost"
-                                : words == null
-                                        ? "/bin/sh did not respond within "
-                                                + OPEN_TIMEOUT.toSeconds()
-                                                + " s"
-                                        : "/bin/sh could not be started";
-                Failure failure =
-                        noShell(connection)
-                                .why(why)
-                                .evidence(
-                                        ShellQuoting.lastLines(
-                                                exec.rest(false) + exec.rest(true), 5));
+                String why = exec.broken()
+                        ? "the connection was lost"
+                        : words == null
+                                ? "/bin/sh did not respond within " + OPEN_TIMEOUT.toSeconds() + " s"
+                                : "/bin/sh could not be started";
+                Failure failure = noShell(connection)
+                        .why(why)
+                        .evidence(ShellQuoting.lastLines(exec.rest(false) + exec.rest(true), 5));
                 throw exec.broken() ? failure.cause(new BrokeWhileOpening(null)) : failure;
             }
             open = true;
@@ -252,8 +237,7 @@ public final class RemoteShell {
      * Appends a script and its end marker. The next script's start marker is printed by the same
      * {@code echo}, because every write becomes a separate packet.
      */
-    private ScriptOutputParser frame(Script script, int maxOutput, boolean last, StringBuilder text)
-            throws Failure {
+    private ScriptOutputParser frame(Script script, int maxOutput, boolean last, StringBuilder text) throws Failure {
         String begin = mark(++count, "begin");
         String end = mark(count, "end");
         String next = last ? "" : "\n" + mark(count + 1, "begin");
@@ -262,9 +246,7 @@ public final class RemoteShell {
         text.append("echo '").append(end).append(" '$?'").append(next).append("'; ");
         text.append("echo '").append(end).append(next).append("' >&2\n");
         return new ScriptOutputParser(
-                (begin + "\n").getBytes(StandardCharsets.US_ASCII),
-                end.getBytes(StandardCharsets.US_ASCII),
-                maxOutput);
+                (begin + "\n").getBytes(StandardCharsets.US_ASCII), end.getBytes(StandardCharsets.US_ASCII), maxOutput);
     }
 
     /**
@@ -291,27 +273,21 @@ public final class RemoteShell {
         String printed = exec.rest(false) + exec.rest(true);
         boolean gone = kill();
         if (!gone && !(script.impact() instanceof Script.Impact.Any)) {
-            return Failure.of(
-                            Failure.Kind.UNREACHABLE,
-                            connection.target().name() + " stopped responding")
-                    .why(
-                            "a read-only command did not finish within %s s"
-                                    .formatted(seconds(script.deadline())))
+            return Failure.of(Failure.Kind.UNREACHABLE, connection.target().name() + " stopped responding")
+                    .why("a read-only command did not finish within %s s".formatted(seconds(script.deadline())))
                     .help("check its console: the host or one of its disks may be hung");
         }
         return Failure.of(
                         Failure.Kind.FAILED,
                         "a script on %s did not finish within %s s"
                                 .formatted(connection.target().name(), seconds(script.deadline())))
-                .why(
-                        (gone
-                                        ? "it was killed, along with its child processes"
-                                        : "it could not be killed and may still be running")
-                                + ShellQuoting.commandSuffix(script.text()))
-                .evidence(
-                        ShellQuoting.lastLines(printed, 8).stream()
-                                .filter(line -> !line.contains(nonce))
-                                .toList());
+                .why((gone
+                                ? "it was killed, along with its child processes"
+                                : "it could not be killed and may still be running")
+                        + ShellQuoting.commandSuffix(script.text()))
+                .evidence(ShellQuoting.lastLines(printed, 8).stream()
+                        .filter(line -> !line.contains(nonce))
+                        .toList());
     }
 
     private static String seconds(Duration time) {
@@ -357,8 +333,7 @@ public final class RemoteShell {
 
     /** Kills the running script and its descendants; returns false if that fails or times out. */
     private boolean kill() throws InterruptedException {
-        boolean gone =
-                !isKiller && connection.isAlive() && ProcessTree.kill(connection, runAs, process);
+        boolean gone = !isKiller && connection.isAlive() && ProcessTree.kill(connection, runAs, process);
         unfinished = !gone;
         return gone;
     }

@@ -43,12 +43,8 @@ final class ScriptOutputParser implements RemoteCommand.OutputCondition<ScriptOu
         int errEnd = errBegun ? err.find(end) : -1;
         int line = outEnd < 0 ? -1 : out.lineEnd(outEnd + 1);
         if (line >= 0 && errEnd >= 0 && err.lineEnd(errEnd + 1) >= 0) {
-            String status =
-                    new String(out.copy(outEnd + end.length, line), StandardCharsets.US_ASCII)
-                            .strip();
-            ScriptOutput output =
-                    new ScriptOutput(
-                            Integer.parseInt(status), out.copy(0, outEnd), err.copy(0, errEnd));
+            String status = new String(out.copy(outEnd + end.length, line), StandardCharsets.US_ASCII).strip();
+            ScriptOutput output = new ScriptOutput(Integer.parseInt(status), out.copy(0, outEnd), err.copy(0, errEnd));
             out.drop(line + 1);
             err.drop(err.lineEnd(errEnd + 1) + 1);
             return output;

@@ -15,9 +15,8 @@ public final class ShellEnvironmentReset {
      * GLOBIGNORE} affect path handling (bash(1), "Shell Variables"). {@code POSIXLY_CORRECT} and,
      * up to grep 3.5, {@code GREP_OPTIONS} change how programs parse their arguments.
      */
-    public static final String ENV_PREFIX =
-            "/usr/bin/env -u TMOUT -u SHELLOPTS -u BASHOPTS -u CDPATH -u GLOBIGNORE"
-                    + " -u POSIXLY_CORRECT -u GREP_OPTIONS";
+    public static final String ENV_PREFIX = "/usr/bin/env -u TMOUT -u SHELLOPTS -u BASHOPTS -u CDPATH -u GLOBIGNORE"
+            + " -u POSIXLY_CORRECT -u GREP_OPTIONS";
 
     /**
      * The first commands sent to a new shell.
@@ -31,28 +30,27 @@ public final class ShellEnvironmentReset {
      *
      * <p>Inherited functions that shadow a program or builtin are unset.
      */
-    static final String RESET =
-            """
-            rappel_lc_all=${RAPPEL_LC_ALL-${LC_ALL-}} rappel_language=${LANGUAGE-}
-            LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-            export LC_ALL PATH; unset LANGUAGE RAPPEL_LC_ALL; umask 022; cd /
-            if [ "${BASH_VERSION-}" ]; then
-              for f in $(compgen -A function); do
-                [ "$(type -at "$f")" = function ] || unset -f "$f"
-              done
-              f=0123456789abcdef
-              for n in 1 2 3 4 5 6 7 8 9 10; do f=$f$f; done
-              n=${TMPDIR-}
-              unset TMPDIR
-              for TMPDIR in "$n" /dev/shm /run /var/tmp /tmp; do
-                [ -w "$TMPDIR" ] && true <<END && break
-            $f
-            END
-              done 2>/dev/null
-              [ "$TMPDIR" != "$n" ] || export TMPDIR
-              unset f n
-            fi
-            """;
+    static final String RESET = """
+        rappel_lc_all=${RAPPEL_LC_ALL-${LC_ALL-}} rappel_language=${LANGUAGE-}
+        LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+        export LC_ALL PATH; unset LANGUAGE RAPPEL_LC_ALL; umask 022; cd /
+        if [ "${BASH_VERSION-}" ]; then
+          for f in $(compgen -A function); do
+            [ "$(type -at "$f")" = function ] || unset -f "$f"
+          done
+          f=0123456789abcdef
+          for n in 1 2 3 4 5 6 7 8 9 10; do f=$f$f; done
+          n=${TMPDIR-}
+          unset TMPDIR
+          for TMPDIR in "$n" /dev/shm /run /var/tmp /tmp; do
+            [ -w "$TMPDIR" ] && true <<END && break
+        $f
+        END
+          done 2>/dev/null
+          [ "$TMPDIR" != "$n" ] || export TMPDIR
+          unset f n
+        fi
+        """;
 
     private ShellEnvironmentReset() {}
 }

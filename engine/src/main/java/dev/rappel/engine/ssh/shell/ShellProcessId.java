@@ -19,23 +19,20 @@ public record ShellProcessId(String pid, String start, String boot) {
     /**
      * Shell code that sets {@code $self}. It forks no process, because it runs on every connection.
      */
-    public static final String NAME_ITSELF =
-            """
-            self() {
-              read -r line </proc/$$/stat
-              read -r boot </proc/sys/kernel/random/boot_id
-              set -- ${line##*) }
-              [ "$boot" ] && [ $# -gt 19 ] && self="$$ ${20} $boot"
-            }
-            self 2>/dev/null || self="$$ - -"
-            unset -f self; unset line boot
-            """;
+    public static final String NAME_ITSELF = """
+        self() {
+          read -r line </proc/$$/stat
+          read -r boot </proc/sys/kernel/random/boot_id
+          set -- ${line##*) }
+          [ "$boot" ] && [ $# -gt 19 ] && self="$$ ${20} $boot"
+        }
+        self 2>/dev/null || self="$$ - -"
+        unset -f self; unset line boot
+        """;
 
     /** Parses the value set by {@link #NAME_ITSELF}; returns empty if it is malformed. */
     public static Optional<ShellProcessId> of(String text) {
         String[] parts = text.strip().split(" +", -1);
-        return parts.length == 3
-                ? Optional.of(new ShellProcessId(parts[0], parts[1], parts[2]))
-                : Optional.empty();
+        return parts.length == 3 ? Optional.of(new ShellProcessId(parts[0], parts[1], parts[2])) : Optional.empty();
     }
 }

@@ -31,12 +31,10 @@ public final class SudoShell {
      * The messages for a wrong password, excluding "reset your password and try again" for an
      * expired account.
      */
-    private static final Pattern WRONG_PASSWORD =
-            Pattern.compile("(?<!password and )try again|incorrect password");
+    private static final Pattern WRONG_PASSWORD = Pattern.compile("(?<!password and )try again|incorrect password");
 
     /** The error that {@code env} prints when sudo is missing, in any language. */
-    private static final Pattern NO_SUDO =
-            Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
+    private static final Pattern NO_SUDO = Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
 
     private static final String BECOME =
             "exec " + ShellEnvironmentReset.ENV_PREFIX + " /bin/sh -s " + ShellProcessId.MARK;
@@ -115,8 +113,7 @@ public final class SudoShell {
         ENDED
     }
 
-    private static void authenticate(
-            RemoteCommand exec, SshConnection connection, String user, String nonce)
+    private static void authenticate(RemoteCommand exec, SshConnection connection, String user, String nonce)
             throws Failure, InterruptedException {
         byte[] ok = ("ok-" + nonce + "\n").getBytes(StandardCharsets.US_ASCII);
         byte[] ask = ("ask-" + nonce).getBytes(StandardCharsets.US_ASCII);
@@ -139,9 +136,7 @@ public final class SudoShell {
                                         Failure.Kind.UNREACHABLE,
                                         "lost the connection to %s"
                                                 .formatted(connection.target().name()))
-                                .why(
-                                        "the connection dropped while sudo was starting a shell for "
-                                                + user);
+                                .why("the connection dropped while sudo was starting a shell for " + user);
                     }
                     String output = stderr + exec.rest(true);
                     if (NO_USER.matcher(output).find()) {
@@ -156,19 +151,16 @@ public final class SudoShell {
                 case ASKED -> {
                     Value.Secret password = connection.target().becomePassword().orElse(null);
                     if (password == null) {
-                        throw refused(connection, user, "")
-                                .why("sudo requires a password, but none was given");
+                        throw refused(connection, user, "").why("sudo requires a password, but none was given");
                     }
                     if (connection.hasChangedHostKey()) {
                         throw refused(connection, user, "")
-                                .why(
-                                        "sudo requires a password, which is not sent to a host whose key has changed");
+                                .why("sudo requires a password, which is not sent to a host whose key has changed");
                     }
                     if (answered) {
                         throw refused(connection, user, "").why("sudo rejected the password");
                     }
-                    byte[] line =
-                            (ShellQuoting.word(password) + "\n").getBytes(StandardCharsets.UTF_8);
+                    byte[] line = (ShellQuoting.word(password) + "\n").getBytes(StandardCharsets.UTF_8);
                     int _ = exec.send(line, line.length, TIMEOUT);
                     answered = true;
                 }
@@ -184,10 +176,7 @@ public final class SudoShell {
         int asked = text.indexOf(prompt);
         if (asked >= 0 && (in < 0 || asked < in)) {
             stderr.append(text, 0, asked);
-            err.drop(
-                    text.substring(0, asked + prompt.length())
-                            .getBytes(StandardCharsets.UTF_8)
-                            .length);
+            err.drop(text.substring(0, asked + prompt.length()).getBytes(StandardCharsets.UTF_8).length);
             return State.ASKED;
         }
         if (in >= 0) {
@@ -198,10 +187,9 @@ public final class SudoShell {
     }
 
     static String reason(String output, boolean answered) {
-        List<String> lines =
-                ShellQuoting.lastLines(output, 20).stream()
-                        .filter(line -> !line.contains("unable to resolve host"))
-                        .toList();
+        List<String> lines = ShellQuoting.lastLines(output, 20).stream()
+                .filter(line -> !line.contains("unable to resolve host"))
+                .toList();
         if (WRONG_PASSWORD.matcher(output).find()) {
             return "sudo rejected the password";
         }
@@ -231,21 +219,17 @@ public final class SudoShell {
      */
     static String help(String login, String user, String sshCommand, String stderr) {
         if (stderr.contains("tty to run sudo")) {
-            return "sudo requires a terminal; add this to the host's sudoers: Defaults:"
-                    + login
-                    + " !requiretty";
+            return "sudo requires a terminal; add this to the host's sudoers: Defaults:" + login + " !requiretty";
         }
         if (NO_SUDO.matcher(stderr).find()) {
             return "install sudo on the host, or log in as " + user + " (ansible_user)";
         }
         String test = "%s sudo -n -u %s /bin/sh -c id".formatted(sshCommand, user);
         if (stderr.contains("not in the sudoers") || stderr.contains("not allowed to")) {
-            return "allow %s to run /bin/sh as %s in the host's sudoers; verify with: %s"
-                    .formatted(login, user, test);
+            return "allow %s to run /bin/sh as %s in the host's sudoers; verify with: %s".formatted(login, user, test);
         }
         return stderr.isBlank() || WRONG_PASSWORD.matcher(stderr).find()
-                ? "give the sudo password with -K or ansible_become_password; to check passwordless sudo: "
-                        + test
+                ? "give the sudo password with -K or ansible_become_password; to check passwordless sudo: " + test
                 : "try: " + test;
     }
 }

@@ -84,10 +84,7 @@ final class ConnectAttempt {
         return target.password().isEmpty()
                 ? Optional.empty()
                 : check.changed()
-                        .map(f ->
-                                f.why(
-                                        f.why()
-                                                + "; the connection was allowed, but the password was not sent"));
+                        .map(f -> f.why(f.why() + "; the connection was allowed, but the password was not sent"));
     }
 
     /**
@@ -96,14 +93,11 @@ final class ConnectAttempt {
      * @param limit the overall timeout
      * @return empty if the host responds but rejects these credentials
      */
-    Optional<SshConnection> run(
-            List<LoginKey> keys, Optional<Value.Secret> password, Duration limit)
+    Optional<SshConnection> run(List<LoginKey> keys, Optional<Value.Secret> password, Duration limit)
             throws Failure, InterruptedException {
         Duration connect = min(target.timeout().orElse(settings.connectTimeout()), limit);
         long start = System.nanoTime();
-        Thread worker =
-                PlatformThread.start(
-                        "connect " + target.name(), () -> work(keys, password, connect));
+        Thread worker = PlatformThread.start("connect " + target.name(), () -> work(keys, password, connect));
         try {
             greeted.get(connect.toMillis(), TimeUnit.MILLISECONDS);
             Duration rest = min(LOGIN, limit.minusNanos(System.nanoTime() - start));
@@ -137,7 +131,8 @@ final class ConnectAttempt {
         if (keepAlive instanceof KeepAliveRunner runner) {
             runner.setMaxAliveCount(settings.aliveCount());
         }
-        keepAlive.setKeepAliveInterval((int) Math.max(1, settings.aliveInterval().toSeconds()));
+        keepAlive.setKeepAliveInterval(
+                (int) Math.max(1, settings.aliveInterval().toSeconds()));
         Thread.ofVirtual().name("keep " + target.name() + " alive").start(keepAlive);
     }
 
@@ -155,15 +150,14 @@ final class ConnectAttempt {
                 done.complete(Optional.empty());
                 return;
             }
-            SshConnection connection =
-                    new SshConnection(
-                            target,
-                            settings.user(),
-                            sshClient,
-                            route.jump(),
-                            tunnel,
-                            check.hasChangedKey(),
-                            explainer.sshCommand());
+            SshConnection connection = new SshConnection(
+                    target,
+                    settings.user(),
+                    sshClient,
+                    route.jump(),
+                    tunnel,
+                    check.hasChangedKey(),
+                    explainer.sshCommand());
             if (!done.complete(Optional.of(connection))) {
                 connection.close();
             }
@@ -173,23 +167,17 @@ final class ConnectAttempt {
         }
     }
 
-    private Optional<DirectConnection> open(SSHClient sshClient, Duration connect)
-            throws IOException {
+    private Optional<DirectConnection> open(SSHClient sshClient, Duration connect) throws IOException {
         if (route.jump().isPresent()) {
             stage = Stage.CONNECTING;
             DirectConnection tunnel =
-                    route.jump()
-                            .get()
-                            .client()
-                            .newDirectConnection(settings.address(), settings.port());
+                    route.jump().get().client().newDirectConnection(settings.address(), settings.port());
             stage = Stage.GREETING;
             sshClient.connectVia(tunnel);
             return Optional.of(tunnel);
         }
         Socket opened =
-                route.command().isPresent()
-                        ? ProxyCommand.start(route.command().get(), local)
-                        : dial(connect);
+                route.command().isPresent() ? ProxyCommand.start(route.command().get(), local) : dial(connect);
         socket = opened;
         if (done.isDone()) {
             // The attempt was abandoned meanwhile; an interrupt does not abort connect().
@@ -204,8 +192,7 @@ final class ConnectAttempt {
 
     private LowLatencySocket dial(Duration connect) throws IOException {
         SourceAddress source = settings.source();
-        List<InetAddress> addresses =
-                source.reachable(InetAddress.getAllByName(settings.address()));
+        List<InetAddress> addresses = source.reachable(InetAddress.getAllByName(settings.address()));
         if (addresses.isEmpty()) {
             throw new UnknownHostException(settings.address());
         }
@@ -214,8 +201,7 @@ final class ConnectAttempt {
     }
 
     private void abandon(Thread worker) {
-        if (!done.completeExceptionally(new IOException("abandoned"))
-                && !done.isCompletedExceptionally()) {
+        if (!done.completeExceptionally(new IOException("abandoned")) && !done.isCompletedExceptionally()) {
             done.join().ifPresent(SshConnection::close);
         }
         worker.interrupt();
@@ -250,18 +236,14 @@ final class ConnectAttempt {
         String received = socket instanceof LowLatencySocket direct ? direct.greeting() : "";
         List<String> reasons = reasons(error);
         String reason = reasons.get(reasons.size() - 1);
-        Failure failure =
-                switch (stage) {
-                    case RESOLVING -> explainer.unresolved();
-                    case CONNECTING ->
-                            route.jump().isPresent()
-                                    ? explainer.unreachableFromJump(reason)
-                                    : connecting(error, reason);
-                    case GREETING -> greeting(received, reasons);
-                    // The banner may explain it, such as /run/nologin during a shutdown.
-                    case LOGIN ->
-                            explainer.connectionLost(reason).evidence(ShellQuoting.lastLines(banner(), 5));
-                };
+        Failure failure = switch (stage) {
+            case RESOLVING -> explainer.unresolved();
+            case CONNECTING ->
+                route.jump().isPresent() ? explainer.unreachableFromJump(reason) : connecting(error, reason);
+            case GREETING -> greeting(received, reasons);
+            // The banner may explain it, such as /run/nologin during a shutdown.
+            case LOGIN -> explainer.connectionLost(reason).evidence(ShellQuoting.lastLines(banner(), 5));
+        };
         return failure.cause(error);
     }
 
@@ -292,9 +274,7 @@ final class ConnectAttempt {
             return explainer.proxyCommand(command.command(), command.lastStderrLines());
         } else if (received.contains("SSH-2.0") || received.contains("SSH-1.99")) {
             return explainer.connectionLost(reasons.get(reasons.size() - 1));
-        } else if (received.isEmpty()
-                || received.contains("Not allowed")
-                || received.contains("Exceeded")) {
+        } else if (received.isEmpty() || received.contains("Not allowed") || received.contains("Exceeded")) {
             return explainer.closed(received);
         }
         return explainer.notSsh(received.lines().findFirst().orElse(""));
@@ -304,8 +284,7 @@ final class ConnectAttempt {
     private static List<String> reasons(Throwable error) {
         List<String> reasons = new ArrayList<>();
         for (Throwable e = error; e != null && reasons.size() < 8; e = e.getCause()) {
-            String message =
-                    e instanceof OpenFailException refused ? refused.getMessage() : e.getMessage();
+            String message = e instanceof OpenFailException refused ? refused.getMessage() : e.getMessage();
             if (message != null && !message.isBlank()) {
                 reasons.add(message.strip());
             }

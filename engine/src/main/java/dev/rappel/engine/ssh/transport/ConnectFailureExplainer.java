@@ -65,9 +65,7 @@ public record ConnectFailureExplainer(
     }
 
     static String quoted(String word) {
-        return word.matches("[A-Za-z0-9_@%+=:,./~-]+")
-                ? word
-                : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[A-Za-z0-9_@%+=:,./~-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** The ssh configuration specifies an unsupported route. */
@@ -80,41 +78,33 @@ public record ConnectFailureExplainer(
     /** The ProxyCommand did not establish a connection. */
     Failure proxyCommand(String command, List<String> stderr) {
         return failure(SshReason.NO_ROUTE)
-                .why(
-                        "ProxyCommand failed: "
-                                + command
-                                + (stderr.isEmpty() ? "" : ": " + stderr.getLast()))
+                .why("ProxyCommand failed: " + command + (stderr.isEmpty() ? "" : ": " + stderr.getLast()))
                 .help("try: " + sshCommand())
                 .evidence(stderr);
     }
 
     Failure unresolved() {
-        String family =
-                switch (settings.source().family()) {
-                    case ANY -> "";
-                    case IPV4 -> "IPv4 ";
-                    case IPV6 -> "IPv6 ";
-                };
+        String family = switch (settings.source().family()) {
+            case ANY -> "";
+            case IPV4 -> "IPv4 ";
+            case IPV6 -> "IPv6 ";
+        };
         return failure(SshReason.UNRESOLVED_NAME)
-                .why(
-                        "the name "
-                                + settings.address()
-                                + " has no "
-                                + family
-                                + "address"
-                                + (family.isEmpty() ? "" : ", which AddressFamily requires"))
-                .help(
-                        "getent ahosts "
-                                + quoted(settings.address())
-                                + " must return an address; or set ansible_host to the IP address");
+                .why("the name "
+                        + settings.address()
+                        + " has no "
+                        + family
+                        + "address"
+                        + (family.isEmpty() ? "" : ", which AddressFamily requires"))
+                .help("getent ahosts "
+                        + quoted(settings.address())
+                        + " must return an address; or set ansible_host to the IP address");
     }
 
     /** The configured source address does not exist on this machine. */
     Failure noSource(String reason) {
         return failure(SshReason.CONFIGURATION)
-                .why(
-                        "the source address in the ssh configuration does not exist on this machine: "
-                                + reason)
+                .why("the source address in the ssh configuration does not exist on this machine: " + reason)
                 .help("list the local addresses with: ip address");
     }
 
@@ -126,10 +116,7 @@ public record ConnectFailureExplainer(
 
     Failure noAnswer(Duration limit) {
         return failure(SshReason.TIMEOUT)
-                .why(
-                        "no response within "
-                                + seconds(limit)
-                                + ": the host is down, or a firewall is dropping packets")
+                .why("no response within " + seconds(limit) + ": the host is down, or a firewall is dropping packets")
                 .help("is " + settings.address() + " the right address? Try: " + sshCommand());
     }
 
@@ -142,31 +129,26 @@ public record ConnectFailureExplainer(
 
     Failure silent(Duration limit) {
         return failure(SshReason.TIMEOUT)
-                .why(
-                        "the port is open, but no SSH banner arrived within "
-                                + seconds(limit)
-                                + ": the host is hung or overloaded, or this is not an SSH server")
+                .why("the port is open, but no SSH banner arrived within "
+                        + seconds(limit)
+                        + ": the host is hung or overloaded, or this is not an SSH server")
                 .help("check the host's console; try: " + sshCommand());
     }
 
     Failure slowLogin(Duration limit) {
         return failure(SshReason.TIMEOUT)
                 .why("authentication did not complete within " + seconds(limit))
-                .help(
-                        "the agent may be waiting for a confirmation, or the host for DNS; try: "
-                                + sshCommand());
+                .help("the agent may be waiting for a confirmation, or the host for DNS; try: " + sshCommand());
     }
 
     /** The server closed the connection before sending its SSH banner. */
     Failure closed(String words) {
-        Failure failure =
-                words.isEmpty()
-                        ? failure(SshReason.CONNECTION_CLOSED)
-                                .why("the server closed the connection immediately")
-                        : failure(SshReason.CONNECTION_CLOSED)
-                                .why("the server closed the connection: " + words);
+        Failure failure = words.isEmpty()
+                ? failure(SshReason.CONNECTION_CLOSED).why("the server closed the connection immediately")
+                : failure(SshReason.CONNECTION_CLOSED).why("the server closed the connection: " + words);
         return failure.help(
-                "sshd does this after too many concurrent logins (MaxStartups) or failed logins (PerSourcePenalties); wait a minute, and check its journal for the cause");
+                "sshd does this after too many concurrent logins (MaxStartups) or failed logins (PerSourcePenalties);"
+                        + " wait a minute, and check its journal for the cause");
     }
 
     Failure notSsh(String words) {
@@ -179,10 +161,9 @@ public record ConnectFailureExplainer(
         return AlgorithmMismatch.of(reason)
                 .map(mismatch ->
                         failure(SshReason.HANDSHAKE).why(mismatch.why()).help(mismatch.help()))
-                .orElseGet(() ->
-                        failure(SshReason.HANDSHAKE)
-                                .why("the SSH handshake failed: " + reason)
-                                .help("try: " + sshCommand()));
+                .orElseGet(() -> failure(SshReason.HANDSHAKE)
+                        .why("the SSH handshake failed: " + reason)
+                        .help("try: " + sshCommand()));
     }
 
     Failure connectionLost(String reason) {
@@ -205,16 +186,14 @@ public record ConnectFailureExplainer(
 
     /** Adds a note that the ssh configuration, which may define the route, was not read. */
     static Failure withoutClient(Failure failure) {
-        return failure.why(
-                failure.why()
-                        + "; your ssh configuration was not read because ssh (openssh-client) is not installed on this machine");
+        return failure.why(failure.why()
+                + "; your ssh configuration was not read because ssh (openssh-client) is not installed on this"
+                + " machine");
     }
 
     /** The connection to the jump host itself failed. */
     static Failure jumpFailed(String name, String jump, Failure failure) {
-        return Failure.of(
-                        Failure.Kind.UNREACHABLE,
-                        "cannot connect to " + name + " through its jump host " + jump)
+        return Failure.of(Failure.Kind.UNREACHABLE, "cannot connect to " + name + " through its jump host " + jump)
                 .why(failure.getMessage())
                 .help(failure.is(SshReason.PASSWORD_REQUIRED) ? JUMP_LOGIN_HELP : failure.help())
                 .evidence(failure.evidence())
@@ -232,15 +211,9 @@ public record ConnectFailureExplainer(
                         Failure.Kind.UNREACHABLE,
                         silentName.equals(name)
                                 ? name + " stopped responding"
-                                : "cannot reach "
-                                        + name
-                                        + ": its jump host "
-                                        + silentName
-                                        + " stopped responding")
+                                : "cannot reach " + name + ": its jump host " + silentName + " stopped responding")
                 .reason(SshReason.TIMEOUT)
-                .why(
-                        silentName
-                                + " responded earlier in this run; it is now hung, or the network is down")
+                .why(silentName + " responded earlier in this run; it is now hung, or the network is down")
                 .help("check the console of " + silentName + "; try: " + silent.sshCommand())
                 .cause(cause);
     }
@@ -251,30 +224,27 @@ public record ConnectFailureExplainer(
         for (KnownHost line : known) {
             evidence.add("expected: " + line.key() + "  (" + line.at() + ")");
         }
-        KnownHost first =
-                known.stream()
-                        .filter(l -> Optional.of(l.type()).equals(presented.type()))
-                        .findFirst()
-                        .orElse(known.get(0));
+        KnownHost first = known.stream()
+                .filter(l -> Optional.of(l.type()).equals(presented.type()))
+                .findFirst()
+                .orElse(known.get(0));
         return failure(SshReason.HOST_KEY)
-                .why(
-                        "its host key has changed: it presented "
-                                + presented.fingerprint()
-                                + ", but "
-                                + first.at()
-                                + " has "
-                                + first.key().fingerprint())
-                .help(
-                        "if the host was reinstalled: "
-                                + (first.file().equals(KnownHostsCommand.SOURCE)
-                                        ? "update the source that KnownHostsCommand reads"
-                                        : "ssh-keygen -R "
-                                                + quoted(nameIn(first))
-                                                + " -f "
-                                                + quoted(first.file().toString())
-                                                + "; then "
-                                                + addKeyCommand(presented))
-                                + ". If not, someone may be intercepting the connection")
+                .why("its host key has changed: it presented "
+                        + presented.fingerprint()
+                        + ", but "
+                        + first.at()
+                        + " has "
+                        + first.key().fingerprint())
+                .help("if the host was reinstalled: "
+                        + (first.file().equals(KnownHostsCommand.SOURCE)
+                                ? "update the source that KnownHostsCommand reads"
+                                : "ssh-keygen -R "
+                                        + quoted(nameIn(first))
+                                        + " -f "
+                                        + quoted(first.file().toString())
+                                        + "; then "
+                                        + addKeyCommand(presented))
+                        + ". If not, someone may be intercepting the connection")
                 .evidence(evidence);
     }
 
@@ -290,21 +260,19 @@ public record ConnectFailureExplainer(
     Failure unknown(PublicKeyBlob presented, Optional<String> certificateProblem) {
         List<Path> files = settings.knownHosts();
         return failure(SshReason.HOST_KEY)
-                .why(
-                        "its host key is unknown: no entry for "
-                                + settings.knownAs().withPort()
-                                + " in "
-                                + (files.isEmpty() ? "any file" : join(files))
-                                + certificateProblem
-                                        .map(d -> "; its certificate was rejected: " + d)
-                                        .orElse(""))
-                .help(
-                        "if "
-                                + presented.fingerprint()
-                                + " is correct (ssh-keygen -lf /etc/ssh/ssh_host_"
-                                + shortType(presented)
-                                + "_key.pub on the host): "
-                                + addKeyCommand(presented))
+                .why("its host key is unknown: no entry for "
+                        + settings.knownAs().withPort()
+                        + " in "
+                        + (files.isEmpty() ? "any file" : join(files))
+                        + certificateProblem
+                                .map(d -> "; its certificate was rejected: " + d)
+                                .orElse(""))
+                .help("if "
+                        + presented.fingerprint()
+                        + " is correct (ssh-keygen -lf /etc/ssh/ssh_host_"
+                        + shortType(presented)
+                        + "_key.pub on the host): "
+                        + addKeyCommand(presented))
                 .evidence(List.of("received: " + presented));
     }
 
@@ -342,11 +310,10 @@ public record ConnectFailureExplainer(
 
     Failure unreadable(Path revoked, Exception cause) {
         return failure(SshReason.HOST_KEY)
-                .why(
-                        "cannot read the RevokedHostKeys file "
-                                + revoked
-                                + ", so no host key can be trusted: "
-                                + cause.getMessage())
+                .why("cannot read the RevokedHostKeys file "
+                        + revoked
+                        + ", so no host key can be trusted: "
+                        + cause.getMessage())
                 .help("fix that file, or the RevokedHostKeys line in the ssh configuration")
                 .cause(cause);
     }
@@ -369,23 +336,14 @@ public record ConnectFailureExplainer(
      * @param partly whether the host reported partial success
      * @param left the number of keys not tried
      */
-    Failure denied(
-            List<String> tried,
-            Collection<String> allowed,
-            Keyring keys,
-            boolean partly,
-            int left) {
+    Failure denied(List<String> tried, Collection<String> allowed, Keyring keys, boolean partly, int left) {
         List<String> evidence = new ArrayList<>();
         tried.forEach(t -> evidence.add("refused: " + t));
         keys.locked().forEach(f -> evidence.add("needs a passphrase: " + f));
         evidence.addAll(keys.notes());
-        String why =
-                tried.isEmpty()
-                        ? "no key is available to log in as " + settings.user()
-                        : "user "
-                                + settings.user()
-                                + " was denied with "
-                                + String.join(", ", tried);
+        String why = tried.isEmpty()
+                ? "no key is available to log in as " + settings.user()
+                : "user " + settings.user() + " was denied with " + String.join(", ", tried);
         if (partly) {
             why += "; the host accepted it, but requires a second authentication method";
         } else if (!allowed.isEmpty()) {
@@ -395,51 +353,45 @@ public record ConnectFailureExplainer(
             }
         }
         if (left > 0) {
-            why +=
-                    "; not tried because the host allows no more attempts: "
-                            + left
-                            + (left == 1 ? " key" : " keys");
+            why += "; not tried because the host allows no more attempts: " + left + (left == 1 ? " key" : " keys");
         }
         List<String> expired = invalidCertificates(tried, keys);
-        for (String note : Stream.concat(expired.stream(), keys.notes().stream()).toList()) {
+        for (String note :
+                Stream.concat(expired.stream(), keys.notes().stream()).toList()) {
             why += "; " + note;
         }
         boolean wantsPassword =
-                !tried.contains(PASSWORD)
-                        && (partly || !(allowed.isEmpty() || allowed.contains("publickey")));
-        return failure(
-                        expired.isEmpty() && wantsPassword
-                                ? SshReason.PASSWORD_REQUIRED
-                                : SshReason.LOGIN_DENIED)
+                !tried.contains(PASSWORD) && (partly || !(allowed.isEmpty() || allowed.contains("publickey")));
+        return failure(expired.isEmpty() && wantsPassword ? SshReason.PASSWORD_REQUIRED : SshReason.LOGIN_DENIED)
                 .why(why)
                 .help(
                         !expired.isEmpty()
                                 ? "have your CA sign the key again"
                                 : wantsPassword
-                                        ? PASSWORD_HELP
-                                                + (allowed.contains("password") ? "" : CODE_HELP)
+                                        ? PASSWORD_HELP + (allowed.contains("password") ? "" : CODE_HELP)
                                         : left > 0 ? SPECIFY_KEY_HELP : loginHelp(keys, tried))
                 .evidence(evidence);
     }
 
-    private static final String PASSWORD_HELP =
-            "use -k to prompt for a password, or set ansible_password";
+    private static final String PASSWORD_HELP = "use -k to prompt for a password, or set ansible_password";
 
     private static final String CODE_HELP =
-            "; one-time codes are not supported, so allow key-only login for this user (AuthenticationMethods in the host's sshd_config)";
+            "; one-time codes are not supported, so allow key-only login for this user (AuthenticationMethods in the"
+                    + " host's sshd_config)";
 
     private static final String JUMP_LOGIN_HELP =
-            "jump hosts support key authentication only; log in to it yourself first and keep that connection open (ControlMaster and ControlPersist in your ssh configuration), and Rappel will reuse it";
+            "jump hosts support key authentication only; log in to it yourself first and keep that connection open"
+                    + " (ControlMaster and ControlPersist in your ssh configuration), and Rappel will reuse it";
 
     private static final String SPECIFY_KEY_HELP =
-            "specify the key that the host accepts: ansible_ssh_private_key_file, or IdentityFile with IdentitiesOnly in the ssh configuration; for an agent key, give its .pub file";
+            "specify the key that the host accepts: ansible_ssh_private_key_file, or IdentityFile with IdentitiesOnly"
+                    + " in the ssh configuration; for an agent key, give its .pub file";
 
     /** Describes the offered certificates that are expired or not yet valid. */
     private static List<String> invalidCertificates(List<String> tried, Keyring keys) {
         return keys.offered().stream()
                 .filter(c -> tried.contains(c.name()))
-                .flatMap(c ->
-                        CertificateValidity.problem(c.publicKey()).map(d -> c.name() + ": " + d).stream())
+                .flatMap(c -> CertificateValidity.problem(c.publicKey()).map(d -> c.name() + ": " + d).stream())
                 .toList();
     }
 
@@ -447,32 +399,32 @@ public record ConnectFailureExplainer(
         if (!keys.locked().isEmpty()) {
             return "ssh-add " + quoted(keys.locked().get(0).toString());
         }
-        List<Path> existing = settings.identityFiles().stream().filter(Files::exists).toList();
-        Optional<Path> device =
-                existing.stream()
-                        .filter(f -> !tried.contains(f.toString()))
-                        .filter(PrivateKeyFiles::isSecurityKey)
-                        .findFirst();
+        List<Path> existing =
+                settings.identityFiles().stream().filter(Files::exists).toList();
+        Optional<Path> device = existing.stream()
+                .filter(f -> !tried.contains(f.toString()))
+                .filter(PrivateKeyFiles::isSecurityKey)
+                .findFirst();
         if (device.isPresent()) {
             return "ssh-add " + quoted(device.get().toString());
         }
         Optional<Path> key = existing.stream().filter(f -> !keys.isUnusable(f)).findFirst();
         if (key.isEmpty() && !existing.isEmpty()) {
-            return "fix "
-                    + existing.getFirst()
-                    + ", or set ansible_ssh_private_key_file to another key";
+            return "fix " + existing.getFirst() + ", or set ansible_ssh_private_key_file to another key";
         } else if (key.isEmpty()) {
             return settings.identityFiles().size() == 1
                     ? "set ansible_ssh_private_key_file to an existing key"
                     : "set ansible_ssh_private_key_file, or generate a key: ssh-keygen -t ed25519";
         }
-        List<String> words = new ArrayList<>(List.of("ssh-copy-id", "-i", key.get().toString()));
+        List<String> words =
+                new ArrayList<>(List.of("ssh-copy-id", "-i", key.get().toString()));
         if (settings.port() != 22) {
             words.addAll(List.of("-p", Integer.toString(settings.port())));
         }
         jump.ifPresent(j -> words.addAll(List.of("-o", "ProxyJump=" + j)));
         words.add(settings.user() + "@" + settings.address());
-        return String.join(" ", words.stream().map(ConnectFailureExplainer::quoted).toList())
+        return String.join(
+                        " ", words.stream().map(ConnectFailureExplainer::quoted).toList())
                 + ", or set ansible_user to another user";
     }
 

@@ -40,15 +40,13 @@ record ControlMasterConnection(List<String> arguments, String host) {
         command.addAll(arguments);
         command.addAll(List.of("--", host));
         try {
-            Process check =
-                    new ProcessBuilder(command)
-                            .redirectInput(Redirect.from(new File("/dev/null")))
-                            .redirectOutput(Redirect.DISCARD)
-                            .redirectError(Redirect.DISCARD)
-                            .start();
+            Process check = new ProcessBuilder(command)
+                    .redirectInput(Redirect.from(new File("/dev/null")))
+                    .redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.DISCARD)
+                    .start();
             try {
-                return check.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                        && check.exitValue() == 0;
+                return check.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) && check.exitValue() == 0;
             } finally {
                 check.destroyForcibly();
             }
@@ -63,6 +61,7 @@ record ControlMasterConnection(List<String> arguments, String host) {
         List<String> command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
         command.addAll(arguments);
         command.addAll(List.of("-W", "[" + next.address() + "]:" + next.port(), "--", host));
-        return String.join(" ", command.stream().map(ConnectFailureExplainer::quoted).toList());
+        return String.join(
+                " ", command.stream().map(ConnectFailureExplainer::quoted).toList());
     }
 }

@@ -70,7 +70,9 @@ final class HostKeyCheck implements HostKeyVerifier {
 
     @Override
     public List<String> findExistingAlgorithms(String host, int port) {
-        return known(Optional.empty()).map(k -> k.algorithms(settings.knownAs())).orElse(List.of());
+        return known(Optional.empty())
+                .map(k -> k.algorithms(settings.knownAs()))
+                .orElse(List.of());
     }
 
     /** Returns empty if the known keys cannot be loaded, in which case the host is rejected. */
@@ -106,7 +108,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         return switch (verdict) {
             case KnownHosts.Verdict.Trusted ignored -> true;
             case KnownHosts.Verdict.Revoked revoked ->
-                    reject(explainer.revoked(blob, revoked.by().at()));
+                reject(explainer.revoked(blob, revoked.by().at()));
             case KnownHosts.Verdict.Changed(var others) -> {
                 Failure failure = explainer.changed(blob, others);
                 if (settings.strictness() == SshSettings.Strictness.OFF) {
@@ -136,13 +138,8 @@ final class HostKeyCheck implements HostKeyVerifier {
             boolean has = revoked.has(plain);
             if (key instanceof Certificate<?> certificate) {
                 PublicKeyBlob signer = new PublicKeyBlob(certificate.getSignatureKey());
-                has |=
-                        revoked.has(signer)
-                                || revoked.has(
-                                        new RevokedKeys.Issued(
-                                                signer,
-                                                certificate.getSerial(),
-                                                certificate.getId()));
+                has |= revoked.has(signer)
+                        || revoked.has(new RevokedKeys.Issued(signer, certificate.getSerial(), certificate.getId()));
             }
             return has && !reject(explainer.revoked(plain, file.get().toString()));
         } catch (IOException | RuntimeException e) {
@@ -163,9 +160,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         KnownHosts.HostName host = settings.knownAs();
         PublicKeyBlob signer = new PublicKeyBlob(certificate.getSignatureKey());
         if (knownHosts.authority(host, signer).isEmpty()) {
-            return Optional.of(
-                    "no @cert-authority entry for this host matches its CA, "
-                            + signer.fingerprint());
+            return Optional.of("no @cert-authority entry for this host matches its CA, " + signer.fingerprint());
         }
         if (knownHosts.check(host, signer) instanceof KnownHosts.Verdict.Revoked
                 || knownHosts.check(host, PublicKeyBlob.of(certificate.getKey()))
@@ -176,9 +171,8 @@ final class HostKeyCheck implements HostKeyVerifier {
             return Optional.of("it is a user certificate");
         }
         if (!certificate.getCritOptions().isEmpty()) {
-            return Optional.of(
-                    "it has critical options, which host certificates do not support: "
-                            + String.join(", ", certificate.getCritOptions().keySet()));
+            return Optional.of("it has critical options, which host certificates do not support: "
+                    + String.join(", ", certificate.getCritOptions().keySet()));
         }
         Optional<String> expired = CertificateValidity.problem(certificate);
         if (expired.isPresent()) {
@@ -188,9 +182,8 @@ final class HostKeyCheck implements HostKeyVerifier {
             return Optional.of("it has no principals (ssh-keygen -n)");
         }
         try {
-            return Optional.ofNullable(
-                    KeyType.CertUtils.verifyHostCertificate(
-                            PublicKeyBlob.of(certificate).bytes(), certificate, host.name()));
+            return Optional.ofNullable(KeyType.CertUtils.verifyHostCertificate(
+                    PublicKeyBlob.of(certificate).bytes(), certificate, host.name()));
         } catch (Buffer.BufferException | SSHRuntimeException e) {
             return Optional.of("it cannot be parsed: " + e.getMessage());
         }

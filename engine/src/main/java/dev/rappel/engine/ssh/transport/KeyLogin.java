@@ -22,18 +22,16 @@ final class KeyLogin extends AbstractAuthMethod {
     }
 
     @Override
-    public void handle(Message message, SSHPacket packet)
-            throws UserAuthException, TransportException {
+    public void handle(Message message, SSHPacket packet) throws UserAuthException, TransportException {
         if (message != Message.USERAUTH_60) {
             super.handle(message, packet);
             return;
         }
         SSHPacket request = request(true);
-        byte[] data =
-                new Buffer.PlainBuffer()
-                        .putString(params.getTransport().getSessionID())
-                        .putBuffer(request)
-                        .getCompactData();
+        byte[] data = new Buffer.PlainBuffer()
+                .putString(params.getTransport().getSessionID())
+                .putBuffer(request)
+                .getCompactData();
         try {
             params.getTransport().write(request.putBytes(credential.signer().sign(data)));
         } catch (TransportException e) {

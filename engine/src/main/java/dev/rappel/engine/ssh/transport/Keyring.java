@@ -35,8 +35,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
     static Keyring of(SshSettings settings, PrivateKeyFiles files, Optional<String> given) {
         List<String> notes = new ArrayList<>();
         // ssh silently drops an explicitly given key file that does not exist.
-        given.filter(f -> !Files.exists(Path.of(f)))
-                .ifPresent(f -> notes.add(f + " does not exist"));
+        given.filter(f -> !Files.exists(Path.of(f))).ifPresent(f -> notes.add(f + " does not exist"));
         List<SshAgent.Identity> agentKeys = List.of();
         Optional<SshAgent> agent = settings.agent().map(SshAgent::new);
         if (agent.isPresent()) {
@@ -50,14 +49,12 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
         Map<PublicKeyBlob, LoginKey> offered = new LinkedHashMap<>();
         List<Path> locked = new ArrayList<>();
         List<PublicKeyBlob> certificates = new ArrayList<>();
-        settings.certificateFiles()
-                .forEach(f -> PrivateKeyFiles.line(f).ifPresent(certificates::add));
+        settings.certificateFiles().forEach(f -> PrivateKeyFiles.line(f).ifPresent(certificates::add));
         for (Path file : settings.identityFiles()) {
             Optional<PublicKeyBlob> publicKey = PrivateKeyFiles.publicKey(file);
-            Optional<SshAgent.Identity> inAgent =
-                    agentKeys.stream()
-                            .filter(h -> publicKey.equals(Optional.of(h.key())))
-                            .findFirst();
+            Optional<SshAgent.Identity> inAgent = agentKeys.stream()
+                    .filter(h -> publicKey.equals(Optional.of(h.key())))
+                    .findFirst();
             if (inAgent.isPresent() && agent.isPresent()) {
                 SshAgent liveAgent = agent.get();
                 PublicKeyBlob key = inAgent.get().key();
@@ -66,7 +63,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
             }
             switch (files.load(file)) {
                 case PrivateKeyFiles.Loaded.Usable usable ->
-                        add(offered, file, usable.shown(), certificates, files.signer(usable));
+                    add(offered, file, usable.shown(), certificates, files.signer(usable));
                 case PrivateKeyFiles.Loaded.Locked ignored -> locked.add(file);
                 case PrivateKeyFiles.Loaded.Bad bad -> notes.add(file + SEPARATOR + bad.why());
                 case PrivateKeyFiles.Loaded.Missing ignored -> {
@@ -77,25 +74,22 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
             }
         }
         settings.tokenLibrary()
-                .ifPresent(l ->
-                        notes.add(
-                                "keys from "
-                                        + l
-                                        + " (PKCS11Provider) must be loaded into the agent: ssh-add -s "
-                                        + ConnectFailureExplainer.quoted(l)));
+                .ifPresent(l -> notes.add("keys from "
+                        + l
+                        + " (PKCS11Provider) must be loaded into the agent: ssh-add -s "
+                        + ConnectFailureExplainer.quoted(l)));
         if (!settings.identitiesOnly() && agent.isPresent()) {
             SshAgent liveAgent = agent.get();
             for (SshAgent.Identity identity : agentKeys) {
                 PublicKeyBlob key = identity.key();
                 key.type()
-                        .ifPresent(type ->
-                                offered.putIfAbsent(
+                        .ifPresent(type -> offered.putIfAbsent(
+                                key,
+                                new LoginKey(
+                                        "agent key " + identity.comment(),
+                                        LoginKey.algorithm(type),
                                         key,
-                                        new LoginKey(
-                                                "agent key " + identity.comment(),
-                                                LoginKey.algorithm(type),
-                                                key,
-                                                data -> liveAgent.sign(key, data))));
+                                        data -> liveAgent.sign(key, data))));
             }
         }
         return new Keyring(List.copyOf(offered.values()), locked, notes);
@@ -124,21 +118,15 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
             if (isFor(certificate, key)) {
                 certificate
                         .type()
-                        .ifPresent(t ->
-                                offered.putIfAbsent(
-                                        certificate,
-                                        new LoginKey(
-                                                file + " with its certificate",
-                                                LoginKey.algorithm(t),
-                                                certificate,
-                                                signer)));
+                        .ifPresent(t -> offered.putIfAbsent(
+                                certificate,
+                                new LoginKey(
+                                        file + " with its certificate", LoginKey.algorithm(t), certificate, signer)));
             }
         }
         key.type()
                 .ifPresent(t ->
-                        offered.putIfAbsent(
-                                key,
-                                new LoginKey(file.toString(), LoginKey.algorithm(t), key, signer)));
+                        offered.putIfAbsent(key, new LoginKey(file.toString(), LoginKey.algorithm(t), key, signer)));
     }
 
     private static boolean isFor(PublicKeyBlob certificate, PublicKeyBlob key) {

@@ -28,8 +28,8 @@ final class LowLatencySocket extends Socket {
     private final byte[] first = new byte[GREETING_BYTES];
     private volatile int kept;
 
-    private static LowLatencySocket to(
-            InetSocketAddress address, int timeoutMillis, SourceAddress source) throws IOException {
+    private static LowLatencySocket to(InetSocketAddress address, int timeoutMillis, SourceAddress source)
+            throws IOException {
         LowLatencySocket socket = new LowLatencySocket();
         try {
             socket.setTcpNoDelay(true);
@@ -46,18 +46,14 @@ final class LowLatencySocket extends Socket {
      * Tries each address in turn with a share of the timeout, because an unreachable one may never
      * respond.
      */
-    static LowLatencySocket toFirst(
-            List<InetAddress> addresses, int port, Duration timeout, SourceAddress source)
+    static LowLatencySocket toFirst(List<InetAddress> addresses, int port, Duration timeout, SourceAddress source)
             throws IOException {
         long end = System.nanoTime() + timeout.toNanos();
         IOException error = new NoRouteToHostException("the name has no address");
         for (int i = 0; i < addresses.size(); i++) {
             long share = (end - System.nanoTime()) / (addresses.size() - i);
             try {
-                return to(
-                        new InetSocketAddress(addresses.get(i), port),
-                        (int) Math.max(1, share / 1_000_000),
-                        source);
+                return to(new InetSocketAddress(addresses.get(i), port), (int) Math.max(1, share / 1_000_000), source);
             } catch (SocketException | SocketTimeoutException e) {
                 // Any other error is more informative than "no route".
                 error = hasNoRoute(error) ? e : error;
@@ -130,8 +126,7 @@ final class LowLatencySocket extends Socket {
             }
 
             @Override
-            public Socket createSocket(
-                    InetAddress host, int port, InetAddress local, int localPort) {
+            public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
                 return socket;
             }
         };

@@ -27,11 +27,10 @@ public final class PlatformThread {
      * to stop.
      */
     public static void run(String name, Work work) throws Failure, InterruptedException {
-        FutureTask<Boolean> task =
-                new FutureTask<>(() -> {
-                    work.run();
-                    return true;
-                });
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            work.run();
+            return true;
+        });
         Thread thread = start(name, task);
         try {
             boolean _ = task.get();

@@ -28,8 +28,7 @@ final class ProxyCommand extends Socket {
     /** Starts the command in the user's shell, as ssh does. */
     static ProxyCommand start(String command, LocalUserAndHost local) throws IOException {
         String shell = local.variable("SHELL").filter(s -> !s.isEmpty()).orElse("/bin/sh");
-        return new ProxyCommand(
-                command, new ProcessBuilder(shell, "-c", "exec " + command).start());
+        return new ProxyCommand(command, new ProcessBuilder(shell, "-c", "exec " + command).start());
     }
 
     private void readStderr() {

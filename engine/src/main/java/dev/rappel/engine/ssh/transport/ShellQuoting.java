@@ -15,9 +15,7 @@ public final class ShellQuoting {
     /** Quotes a string as a single shell word. */
     public static String quoted(String text) throws Failure {
         if (text.indexOf('\0') >= 0) {
-            throw Failure.of(
-                            Failure.Kind.INVALID,
-                            "cannot pass a string that contains a NUL character to a host")
+            throw Failure.of(Failure.Kind.INVALID, "cannot pass a string that contains a NUL character to a host")
                     .help("remove the NUL character from the value");
         }
         return "'" + text.replace("'", "'\\''") + "'";
@@ -38,9 +36,7 @@ public final class ShellQuoting {
         for (var variable : script.environment().entrySet()) {
             String name = variable.getKey();
             if (!NAME.matcher(name).matches()) {
-                throw Failure.of(
-                                Failure.Kind.INVALID,
-                                "\"" + name + "\" is not a valid environment variable name")
+                throw Failure.of(Failure.Kind.INVALID, "\"" + name + "\" is not a valid environment variable name")
                         .help("use letters, digits and _ only");
             }
             body.append(name).append('=').append(quoted(word(variable.getValue())));
@@ -77,12 +73,11 @@ public final class ShellQuoting {
     /** Returns a script's title for logs: its first comment, or its first line. */
     public static String title(String script) {
         String first = script.strip().lines().findFirst().orElse("");
-        String line =
-                script.lines()
-                        .filter(l -> l.startsWith("# "))
-                        .map(l -> l.substring(2))
-                        .findFirst()
-                        .orElse(first);
+        String line = script.lines()
+                .filter(l -> l.startsWith("# "))
+                .map(l -> l.substring(2))
+                .findFirst()
+                .orElse(first);
         return line.length() > 80 ? line.substring(0, 79) + "…" : line;
     }
 

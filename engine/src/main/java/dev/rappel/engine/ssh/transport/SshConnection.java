@@ -125,9 +125,7 @@ public final class SshConnection implements AutoCloseable {
 
     /** Whether the connection is usable. Becomes false shortly after the peer disappears. */
     public boolean isAlive() {
-        return client.isConnected()
-                && client.isAuthenticated()
-                && more.stream().allMatch(SshConnection::isAlive);
+        return client.isConnected() && client.isAuthenticated() && more.stream().allMatch(SshConnection::isAlive);
     }
 
     /**

@@ -71,8 +71,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
     }
 
     @Override
-    public SshConnection connect(SshTarget target, Duration deadline)
-            throws Failure, InterruptedException {
+    public SshConnection connect(SshTarget target, Duration deadline) throws Failure, InterruptedException {
         long end = System.nanoTime() + deadline.toNanos();
         try {
             SshSettings settings = settings(target);
@@ -94,17 +93,11 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
                     .reason(SshReason.CONFIGURATION)
                     .help("set ansible_host");
         }
-        return reader.read(
-                new SshConfigQuery.Query(
-                        target.address(),
-                        target.port(),
-                        target.user(),
-                        target.keyFile(),
-                        target.arguments()));
+        return reader.read(new SshConfigQuery.Query(
+                target.address(), target.port(), target.user(), target.keyFile(), target.arguments()));
     }
 
-    private Route route(SshTarget target, SshSettings settings, long end)
-            throws Failure, InterruptedException {
+    private Route route(SshTarget target, SshSettings settings, long end) throws Failure, InterruptedException {
         if (settings.unsupportedRoute().isPresent()) {
             throw explainer(target, settings, Optional.empty())
                     .unsupportedRoute(settings.unsupportedRoute().get());
@@ -112,8 +105,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         if (settings.jumps().isEmpty()) {
             return Route.of(settings);
         }
-        return through(
-                target, settings, settings.jumps(), target.arguments(), new LinkedHashSet<>(), end);
+        return through(target, settings, settings.jumps(), target.arguments(), new LinkedHashSet<>(), end);
     }
 
     /**
@@ -140,17 +132,16 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         }
         List<String> hopArguments = new ArrayList<>(configFileArguments(arguments));
         hopArguments.addAll(last.arguments());
-        SshTarget hop =
-                new SshTarget(
-                        last.host(),
-                        last.host(),
-                        last.port(),
-                        last.user(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        hopArguments,
-                        target.timeout());
+        SshTarget hop = new SshTarget(
+                last.host(),
+                last.host(),
+                last.port(),
+                last.user(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                hopArguments,
+                target.timeout());
         List<JumpHost> before = chain.subList(0, chain.size() - 1);
         SshSettings settings;
         try {
@@ -172,9 +163,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         }
         // A failure of an earlier hop already names the target and that hop.
         Route route =
-                before.isEmpty()
-                        ? Route.of(settings)
-                        : through(target, settings, before, arguments, visited, end);
+                before.isEmpty() ? Route.of(settings) : through(target, settings, before, arguments, visited, end);
         StringBuilder key = new StringBuilder(String.join(" ", hopArguments));
         for (JumpHost jump : before) {
             key.append('|').append(jump.key());
@@ -204,13 +193,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         return kept;
     }
 
-    private Route shared(
-            String key,
-            SshTarget hop,
-            SshSettings settings,
-            Route route,
-            SshSettings next,
-            long end)
+    private Route shared(String key, SshTarget hop, SshSettings settings, Route route, SshSettings next, long end)
             throws Failure, InterruptedException {
         Jump jump = jumps.computeIfAbsent(key, k -> new Jump());
         jump.lock.lockInterruptibly();
@@ -226,8 +209,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
             }
             Failure failure = jump.failure;
             // Fail fast, so that hundreds of hosts behind a dead jump host do not each time out.
-            if (failure != null
-                    && System.nanoTime() - jump.failedAt < FAILURE_CACHE_TTL.toNanos()) {
+            if (failure != null && System.nanoTime() - jump.failedAt < FAILURE_CACHE_TTL.toNanos()) {
                 throw failure;
             }
             try {
@@ -273,29 +255,23 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         for (int login = 1; ; login++) {
             // Try the password only once, because failures can lock the account.
             Optional<Value.Secret> password =
-                    target.password()
-                            .filter(_ -> !tried.contains(ConnectFailureExplainer.PASSWORD));
-            List<LoginKey> untried =
-                    ring.offered().stream().filter(c -> !refused.contains(c.publicKey())).toList();
+                    target.password().filter(_ -> !tried.contains(ConnectFailureExplainer.PASSWORD));
+            List<LoginKey> untried = ring.offered().stream()
+                    .filter(c -> !refused.contains(c.publicKey()))
+                    .toList();
             boolean last = login == MAX_LOGIN_ATTEMPTS;
             // Reserve the last attempt for the password, however many keys remain.
-            int keyCount =
-                    last && password.isPresent()
-                            ? 0
-                            : Math.min(MAX_KEYS_PER_CONNECTION, untried.size());
+            int keyCount = last && password.isPresent() ? 0 : Math.min(MAX_KEYS_PER_CONNECTION, untried.size());
             Duration left = Duration.ofNanos(Math.max(end - System.nanoTime(), 1_000_000_000L));
             ConnectAttempt attempt =
-                    new ConnectAttempt(
-                            target, settings, route, config, local, known(settings), explainer);
+                    new ConnectAttempt(target, settings, route, config, local, known(settings), explainer);
             Optional<SshConnection> connection;
             try {
                 connection = attempt.run(untried.subList(0, keyCount), password, left);
             } catch (Failure e) {
                 Optional<SshConnection> silent =
                         route.jump().isPresent() ? route.jump().get().firstUnresponsive() : Optional.empty();
-                throw silent.isPresent()
-                        ? ConnectFailureExplainer.silent(target.name(), silent.get(), e)
-                        : e;
+                throw silent.isPresent() ? ConnectFailureExplainer.silent(target.name(), silent.get(), e) : e;
             }
             if (connection.isPresent()) {
                 return connection.get();
@@ -321,8 +297,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         }
     }
 
-    private Keyring unlock(Keyring ring, SshSettings settings, Optional<String> given)
-            throws InterruptedException {
+    private Keyring unlock(Keyring ring, SshSettings settings, Optional<String> given) throws InterruptedException {
         for (Path file : ring.locked()) {
             keys.unlock(file);
         }
@@ -334,18 +309,14 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
      * add entries (FreeIPA's proxy command does), and cached otherwise.
      */
     private HostKeyCheck.KnownKeys known(SshSettings settings) {
-        boolean fixed =
-                settings.strictness() == SshSettings.Strictness.STRICT
-                        && settings.proxyCommand().isEmpty();
+        boolean fixed = settings.strictness() == SshSettings.Strictness.STRICT
+                && settings.proxyCommand().isEmpty();
         return presented -> {
-            KnownHosts files =
-                    fixed
-                            ? known.computeIfAbsent(settings.knownHosts(), KnownHosts::read)
-                            : KnownHosts.read(settings.knownHosts());
+            KnownHosts files = fixed
+                    ? known.computeIfAbsent(settings.knownHosts(), KnownHosts::read)
+                    : KnownHosts.read(settings.knownHosts());
             Optional<KnownHostsCommand> command = settings.knownHostsCommand();
-            return command.isPresent()
-                    ? files.and(command.get().ask(settings.knownAs(), presented))
-                    : files;
+            return command.isPresent() ? files.and(command.get().ask(settings.knownAs(), presented)) : files;
         };
     }
 

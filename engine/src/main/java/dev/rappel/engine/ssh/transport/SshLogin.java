@@ -108,8 +108,7 @@ final class SshLogin {
             return allows("keyboard-interactive")
                     && accepted(
                             client,
-                            new AuthKeyboardInteractive(
-                                    new PasswordResponseProvider(finder(password.get()), PROMPT)));
+                            new AuthKeyboardInteractive(new PasswordResponseProvider(finder(password.get()), PROMPT)));
         }
         return false;
     }
@@ -121,9 +120,7 @@ final class SshLogin {
 
     private static PasswordFinder finder(Value.Secret password) {
         return PasswordUtils.createOneOff(
-                password.reveal() instanceof Value.Scalar text
-                        ? text.written().toCharArray()
-                        : new char[0]);
+                password.reveal() instanceof Value.Scalar text ? text.written().toCharArray() : new char[0]);
     }
 
     private boolean accepted(SSHClient client, AuthMethod method) throws IOException {
@@ -151,7 +148,6 @@ final class SshLogin {
     }
 
     private static boolean isTransportError(Throwable error) {
-        return error instanceof TransportException
-                || (error.getCause() != null && isTransportError(error.getCause()));
+        return error instanceof TransportException || (error.getCause() != null && isTransportError(error.getCause()));
     }
 }

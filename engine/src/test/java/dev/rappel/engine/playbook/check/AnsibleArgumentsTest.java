@@ -35,15 +35,11 @@ class AnsibleArgumentsTest {
                 "package    | {environment: {a: b}} | environment",
             })
     void translates_ansible_arguments(String module, String yaml, String names) {
-        YamlNode given =
-                YamlReader.read(new SourceText("tasks.yml", yaml), new DiagnosticCollector())
-                        .orElseThrow();
-        assertThat(
-                        AnsibleArguments.translated(module, (YamlNode.Mapping) given)
-                                .entries()
-                                .stream()
-                                .map(entry -> entry.key().text())
-                                .collect(Collectors.joining(", ")))
+        YamlNode given = YamlReader.read(new SourceText("tasks.yml", yaml), new DiagnosticCollector())
+                .orElseThrow();
+        assertThat(AnsibleArguments.translated(module, (YamlNode.Mapping) given).entries().stream()
+                        .map(entry -> entry.key().text())
+                        .collect(Collectors.joining(", ")))
                 .isEqualTo(names);
     }
 }

@@ -19,12 +19,9 @@ import java.util.Optional;
 
 /** Any bytes are a playbook, or are told with their place why they are none. */
 final class PlaybookFuzzTest {
-    private static final Inventory INVENTORY =
-            InventoryReader.read(
-                    new SourceText(
-                            "hosts.ini",
-                            "[app]\na1 port=80\na2 port=http rack=b\n[all:vars]\nv={{port}}\n"),
-                    new DiagnosticCollector());
+    private static final Inventory INVENTORY = InventoryReader.read(
+            new SourceText("hosts.ini", "[app]\na1 port=80\na2 port=http rack=b\n[all:vars]\nv={{port}}\n"),
+            new DiagnosticCollector());
 
     @FuzzTest(maxDuration = "4m")
     void any_bytes_load_or_give_positioned_diagnostics(byte[] bytes) {
@@ -43,7 +40,6 @@ final class PlaybookFuzzTest {
     private static void read(SourceText source, DiagnosticCollector problems) {
         Path nowhere = Path.of("nowhere-at-all", "site.yml");
         new PlaybookReader(PlaybookContext.of(SampleModules.ALL), problems).read(source, nowhere);
-        new PlaybookReader(PlaybookContext.of(SampleModules.ALL).with(INVENTORY), problems)
-                .read(source, nowhere);
+        new PlaybookReader(PlaybookContext.of(SampleModules.ALL).with(INVENTORY), problems).read(source, nowhere);
     }
 }

@@ -10,26 +10,23 @@ import org.junit.jupiter.api.Test;
 
 /** Tags select as Ansible's do. */
 final class TagSelectionTest {
-    private static final List<String> WORDS =
-            List.of("a", "b", "always", "never", "all", "tagged", "untagged");
+    private static final List<String> WORDS = List.of("a", "b", "always", "never", "all", "tagged", "untagged");
 
     /** Ansible's own rule, in its own form: a task without tags carries the tag "untagged". */
     private static boolean model(Set<String> own, Set<String> only, Set<String> skip) {
         Set<String> tags = own.isEmpty() ? Set.of("untagged") : own;
         Set<String> asked = only.isEmpty() ? Set.of("all") : only;
-        boolean run =
-                tags.contains("always")
-                        || (asked.contains("all") && !tags.contains("never"))
-                        || tags.stream().anyMatch(asked::contains)
-                        || (asked.contains("tagged") && !own.isEmpty() && !tags.contains("never"));
+        boolean run = tags.contains("always")
+                || (asked.contains("all") && !tags.contains("never"))
+                || tags.stream().anyMatch(asked::contains)
+                || (asked.contains("tagged") && !own.isEmpty() && !tags.contains("never"));
         if (!run || skip.isEmpty()) {
             return run;
         }
         if (skip.contains("all")) {
             return tags.contains("always") && !skip.contains("always");
         }
-        return tags.stream().noneMatch(skip::contains)
-                && !(skip.contains("tagged") && !own.isEmpty());
+        return tags.stream().noneMatch(skip::contains) && !(skip.contains("tagged") && !own.isEmpty());
     }
 
     private static Set<String> some(Random random, List<String> words) {

@@ -19,36 +19,32 @@ final class EarlierPlaysTest {
 
     @Test
     void a_later_play_may_use_what_an_earlier_one_registered_in_its_strategy_too() {
-        DiagnosticCollector problems =
-                read(
-                        """
-                        - hosts: all
-                          tasks:
-                            - run: who leads
-                              register: leads
-                        - hosts: all
-                          strategy:
-                            serial: 1
-                            last: leads.stdout == inventory_hostname
-                          tasks:
-                            - run: say {{leads.stdout}}
-                        """);
+        DiagnosticCollector problems = read("""
+            - hosts: all
+              tasks:
+                - run: who leads
+                  register: leads
+            - hosts: all
+              strategy:
+                serial: 1
+                last: leads.stdout == inventory_hostname
+              tasks:
+                - run: say {{leads.stdout}}
+            """);
         assertThat(problems.sorted()).extracting(Diagnostic::title).isEmpty();
     }
 
     @Test
     void an_earlier_play_may_not_use_what_a_later_one_registers() {
-        DiagnosticCollector problems =
-                read(
-                        """
-                        - hosts: all
-                          tasks:
-                            - run: say {{leads.stdout}}
-                        - hosts: all
-                          tasks:
-                            - run: who leads
-                              register: leads
-                        """);
+        DiagnosticCollector problems = read("""
+            - hosts: all
+              tasks:
+                - run: say {{leads.stdout}}
+            - hosts: all
+              tasks:
+                - run: who leads
+                  register: leads
+            """);
         assertThat(problems.hasErrors()).isTrue();
     }
 }

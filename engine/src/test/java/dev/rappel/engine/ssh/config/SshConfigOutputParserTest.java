@@ -40,30 +40,24 @@ final class SshConfigOutputParserTest {
 
     @Test
     void tokens_home_and_variables_in_paths_are_filled() {
-        assertThat(
-                        read(
-                                        "hostname 10.0.0.1",
-                                        "port 2222",
-                                        "user ops",
-                                        "identityfile ~/k/%h-%p-%r-%n-%u%%",
-                                        "identityfile ${SSH_AUTH_SOCK}/x")
-                                .identityFiles())
-                .containsExactly(
-                        Path.of("/home/eva/k/10.0.0.1-2222-ops-web1-eva%"), Path.of("/run/a/x"));
+        assertThat(read(
+                                "hostname 10.0.0.1",
+                                "port 2222",
+                                "user ops",
+                                "identityfile ~/k/%h-%p-%r-%n-%u%%",
+                                "identityfile ${SSH_AUTH_SOCK}/x")
+                        .identityFiles())
+                .containsExactly(Path.of("/home/eva/k/10.0.0.1-2222-ops-web1-eva%"), Path.of("/run/a/x"));
     }
 
     @Test
     void the_rarer_tokens_are_filled_as_ssh_does() {
         String hash = "0744300aad6fa5b4589eb074db04768a458d33e0";
         String[] lines = {
-            "hostname 10.0.0.1",
-            "proxyjump eva@one,two:22",
-            "controlpath /" + hash,
-            "revokedhostkeys /k/%C-%j-%k-%i"
+            "hostname 10.0.0.1", "proxyjump eva@one,two:22", "controlpath /" + hash, "revokedhostkeys /k/%C-%j-%k-%i"
         };
 
-        assertThat(read(lines).revokedKeys())
-                .contains(Path.of("/k/" + hash + "-two-web1-" + HERE.userId()));
+        assertThat(read(lines).revokedKeys()).contains(Path.of("/k/" + hash + "-two-web1-" + HERE.userId()));
         assertThat(HERE.userId()).matches("\\d+");
         assertThat(read("revokedhostkeys /k/%k", "hostkeyalias Kx").revokedKeys())
                 .contains(Path.of("/k/Kx"));
@@ -71,9 +65,8 @@ final class SshConfigOutputParserTest {
 
     @Test
     void strictness_is_read_as_ssh_prints_it() {
-        assertThat(
-                        List.of("true", "ask", "accept-new", "false", "off").stream()
-                                .map(v -> read("stricthostkeychecking " + v).strictness()))
+        assertThat(List.of("true", "ask", "accept-new", "false", "off").stream()
+                        .map(v -> read("stricthostkeychecking " + v).strictness()))
                 .containsExactly(
                         SshSettings.Strictness.STRICT,
                         SshSettings.Strictness.STRICT,
@@ -85,24 +78,20 @@ final class SshConfigOutputParserTest {
     @Test
     void host_key_checking_can_be_disabled_for_localhost() {
         String any = "nohostauthenticationforlocalhost yes";
-        assertThat(read(any, "hostname 127.0.0.1").strictness())
-                .isEqualTo(SshSettings.Strictness.OFF);
-        assertThat(read(any, "hostname 10.0.0.1").strictness())
-                .isEqualTo(SshSettings.Strictness.STRICT);
+        assertThat(read(any, "hostname 127.0.0.1").strictness()).isEqualTo(SshSettings.Strictness.OFF);
+        assertThat(read(any, "hostname 10.0.0.1").strictness()).isEqualTo(SshSettings.Strictness.STRICT);
     }
 
     @Test
     void an_agent_can_be_named_or_left_out() {
         assertThat(read("identityagent none").agent()).isEmpty();
-        assertThat(read("identityagent ~/.1p/sock").agent())
-                .contains(Path.of("/home/eva/.1p/sock"));
+        assertThat(read("identityagent ~/.1p/sock").agent()).contains(Path.of("/home/eva/.1p/sock"));
         assertThat(read("identityagent $SSH_AUTH_SOCK").agent()).contains(Path.of("/run/a"));
         assertThat(read("identityagent SSH_AUTH_SOCK").agent()).contains(Path.of("/run/a"));
     }
 
     @Test
-    void a_path_with_a_space_is_found_although_ssh_prints_it_without_quotes(@TempDir Path folder)
-            throws Exception {
+    void a_path_with_a_space_is_found_although_ssh_prints_it_without_quotes(@TempDir Path folder) throws Exception {
         Path spaced = Files.createFile(folder.resolve("my hosts"));
 
         assertThat(read("userknownhostsfile " + spaced + " /other").userKnownHosts())
@@ -116,10 +105,14 @@ final class SshConfigOutputParserTest {
         assertThat(read("proxycommand ssh -W %h:%p a").proxyCommand()).isEmpty();
         assertThat(read("hostname 10.0.0.1", "proxycommand nc %h %p %%").proxyCommand())
                 .contains("nc 10.0.0.1 22 %");
-        assertThat(read("proxycommand nc %h %p", "hostname x;reboot").unsupportedRoute()).isPresent();
-        assertThat(read("proxycommand nc %r %h", "user x;reboot").unsupportedRoute()).isPresent();
-        assertThat(read("proxycommand nc %h %p", "user CORP\\eva").unsupportedRoute()).isEmpty();
-        assertThat(read("proxyjump %r@gate", "user ops").jumps().getFirst().user()).contains("ops");
+        assertThat(read("proxycommand nc %h %p", "hostname x;reboot").unsupportedRoute())
+                .isPresent();
+        assertThat(read("proxycommand nc %r %h", "user x;reboot").unsupportedRoute())
+                .isPresent();
+        assertThat(read("proxycommand nc %h %p", "user CORP\\eva").unsupportedRoute())
+                .isEmpty();
+        assertThat(read("proxyjump %r@gate", "user ops").jumps().getFirst().user())
+                .contains("ops");
         assertThat(read("proxyjump a,,b").unsupportedRoute()).contains("ProxyJump a,,b");
         assertThat(read("proxycommand none").proxyCommand()).isEmpty();
     }
@@ -127,12 +120,9 @@ final class SshConfigOutputParserTest {
     @Test
     void the_source_address_is_parsed() {
         assertThat(read("addressfamily any").source()).isEqualTo(SourceAddress.ANY);
-        assertThat(read("addressfamily inet", "bindaddress 10.0.0.9", "bindinterface wg0").source())
-                .isEqualTo(
-                        new SourceAddress(
-                                SourceAddress.Family.IPV4,
-                                Optional.of("10.0.0.9"),
-                                Optional.of("wg0")));
+        assertThat(read("addressfamily inet", "bindaddress 10.0.0.9", "bindinterface wg0")
+                        .source())
+                .isEqualTo(new SourceAddress(SourceAddress.Family.IPV4, Optional.of("10.0.0.9"), Optional.of("wg0")));
     }
 
     @Test
@@ -145,15 +135,14 @@ final class SshConfigOutputParserTest {
 
     @Test
     void other_settings_are_parsed_verbatim() {
-        SshSettings settings =
-                read(
-                        "hostkeyalias Cluster",
-                        "connecttimeout 3",
-                        "serveraliveinterval 5",
-                        "serveralivecountmax 2",
-                        "identitiesonly yes",
-                        "certificatefile /c",
-                        "hashknownhosts yes");
+        SshSettings settings = read(
+                "hostkeyalias Cluster",
+                "connecttimeout 3",
+                "serveraliveinterval 5",
+                "serveralivecountmax 2",
+                "identitiesonly yes",
+                "certificatefile /c",
+                "hashknownhosts yes");
 
         assertThat(settings.hostKeyAlias()).isEqualTo(Optional.of("Cluster"));
         assertThat(settings.knownAs().withPort()).isEqualTo("cluster");
@@ -169,7 +158,9 @@ final class SshConfigOutputParserTest {
     void an_address_may_have_the_user_in_it() {
         SshSettings settings = new SshConfigOutputParser("ops@10.0.0.1", "", HERE).settings();
         assertThat(settings.where()).isEqualTo("ops@10.0.0.1:22");
-        assertThat(new SshConfigOutputParser("ops@h", "user eva\n", HERE).settings().where())
+        assertThat(new SshConfigOutputParser("ops@h", "user eva\n", HERE)
+                        .settings()
+                        .where())
                 .isEqualTo("eva@h:22");
     }
 }

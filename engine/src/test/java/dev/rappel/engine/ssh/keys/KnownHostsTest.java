@@ -56,8 +56,7 @@ final class KnownHostsTest {
 
     @Test
     void a_key_of_a_new_type_is_a_change_too() {
-        assertThat(check(line("web1", RSA), "web1", 22, ED))
-                .isInstanceOf(KnownHosts.Verdict.Changed.class);
+        assertThat(check(line("web1", RSA), "web1", 22, ED)).isInstanceOf(KnownHosts.Verdict.Changed.class);
     }
 
     @Test
@@ -87,11 +86,8 @@ final class KnownHostsTest {
     @Test
     void hashing_matches_ssh_keygen() {
         // The example of sshd(8) for a hashed name is not given in full; this one is RFC 2202's.
-        String hash =
-                KnownHost.hashed(
-                        "Jefe".getBytes(StandardCharsets.UTF_8), "what do ya want for nothing?");
-        byte[] expected =
-                java.util.HexFormat.of().parseHex("effcdf6ae5eb2fa2d27416d5f184df9c259a7c79");
+        String hash = KnownHost.hashed("Jefe".getBytes(StandardCharsets.UTF_8), "what do ya want for nothing?");
+        byte[] expected = java.util.HexFormat.of().parseHex("effcdf6ae5eb2fa2d27416d5f184df9c259a7c79");
         assertThat(hash).endsWith("|" + Base64.getEncoder().encodeToString(expected));
     }
 
@@ -126,32 +122,29 @@ final class KnownHostsTest {
         KnownHosts known = KnownHosts.of(FILE, line("@cert-authority *.lan", ED));
         assertThat(known.authority(KnownHosts.HostName.of("web1.lan", 22), ED)).isPresent();
         assertThat(known.authority(KnownHosts.HostName.of("web1", 22), ED)).isEmpty();
-        assertThat(known.authority(KnownHosts.HostName.of("web1.lan", 22), OTHER)).isEmpty();
+        assertThat(known.authority(KnownHosts.HostName.of("web1.lan", 22), OTHER))
+                .isEmpty();
     }
 
     @Test
     void the_known_key_type_is_preferred() {
-        assertThat(
-                        KnownHosts.of(FILE, line("web1", RSA))
-                                .algorithms(KnownHosts.HostName.of("web1", 22)))
+        assertThat(KnownHosts.of(FILE, line("web1", RSA)).algorithms(KnownHosts.HostName.of("web1", 22)))
                 .isEqualTo(List.of("rsa-sha2-512", "rsa-sha2-256"));
-        assertThat(
-                        KnownHosts.of(FILE, line("@cert-authority *", RSA) + line("web1", ED))
-                                .algorithms(KnownHosts.HostName.of("web1", 22)))
+        assertThat(KnownHosts.of(FILE, line("@cert-authority *", RSA) + line("web1", ED))
+                        .algorithms(KnownHosts.HostName.of("web1", 22)))
                 .startsWith("ssh-ed25519-cert-v01@openssh.com")
                 .endsWith("ssh-ed25519");
     }
 
     @Test
     void malformed_lines_and_a_byte_order_mark_are_skipped() {
-        String text =
-                "\u00ef\u00bb\u00bf"
-                        + line("web1", ED)
-                        + "@strange "
-                        + line("web2", ED)
-                        + "web3 ssh-ed25519 no*base64\nweb4 ssh-rsa "
-                        + ED.base64()
-                        + "\nweb5\n\n";
+        String text = "\u00ef\u00bb\u00bf"
+                + line("web1", ED)
+                + "@strange "
+                + line("web2", ED)
+                + "web3 ssh-ed25519 no*base64\nweb4 ssh-rsa "
+                + ED.base64()
+                + "\nweb5\n\n";
         trusted(text, "web1", 22, ED);
         for (String host : List.of("web2", "web3", "web4", "web5")) {
             unknown(text, host, 22, ED);

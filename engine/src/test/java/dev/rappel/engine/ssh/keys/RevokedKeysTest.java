@@ -37,13 +37,13 @@ final class RevokedKeysTest {
                     + "AAAACgAAAAZob3N0LXg=";
 
     /** The same with {@code key:}, {@code sha1:} and {@code sha256:}. */
-    private static final String KEYS =
-            "U1NIS1JMCgAAAAABAAAAAAAAAAAAAAAAaywS9wAAAAAAAAAAAAAAAAAAAAACAAAANwAAADMA"
-                    + "AAALc3NoLWVkMjU1MTkAAAAgLon2NQWBoXQiuixzM+CPOxu3zcVdvjdcS62IpEKi2UMDAAAA"
-                    + "GAAAABSokUvPd14P1rPBaANmyIPTqIBOmwUAAAAkAAAAIH8whxuEzWYBL1icSxCHl6AG2UA3"
-                    + "pvpj5zJcMDH5C3F6";
+    private static final String KEYS = "U1NIS1JMCgAAAAABAAAAAAAAAAAAAAAAaywS9wAAAAAAAAAAAAAAAAAAAAACAAAANwAAADMA"
+            + "AAALc3NoLWVkMjU1MTkAAAAgLon2NQWBoXQiuixzM+CPOxu3zcVdvjdcS62IpEKi2UMDAAAA"
+            + "GAAAABSokUvPd14P1rPBaANmyIPTqIBOmwUAAAAkAAAAIH8whxuEzWYBL1icSxCHl6AG2UA3"
+            + "pvpj5zJcMDH5C3F6";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static PublicKeyBlob key(String base64) {
         return new PublicKeyBlob(Base64.getDecoder().decode(base64));
@@ -67,14 +67,12 @@ final class RevokedKeysTest {
     @Test
     void certificates_are_revoked_by_serial_and_key_id_per_ca() throws Exception {
         RevokedKeys revoked = read(Base64.getDecoder().decode(CERTIFICATES));
-        assertThat(
-                        IntStream.range(0, 4000)
-                                .filter(i -> i < 100 || i > 2000)
-                                .filter(i -> revoked.has(issued(AUTHORITY, i, "x")))
-                                .toArray())
+        assertThat(IntStream.range(0, 4000)
+                        .filter(i -> i < 100 || i > 2000)
+                        .filter(i -> revoked.has(issued(AUTHORITY, i, "x")))
+                        .toArray())
                 .containsExactly(5, 3000, 3002, 3004, 3007);
-        assertThat(IntStream.rangeClosed(100, 2000))
-                .allMatch(i -> revoked.has(issued(AUTHORITY, i, "x")));
+        assertThat(IntStream.rangeClosed(100, 2000)).allMatch(i -> revoked.has(issued(AUTHORITY, i, "x")));
         assertThat(revoked.has(issued(AUTHORITY, 1, "host-x"))).isTrue();
         assertThat(revoked.has(issued(GOOD, 5, "host-x"))).isFalse();
     }
@@ -83,11 +81,9 @@ final class RevokedKeysTest {
     void a_key_list_may_contain_only_keys_and_comments() throws Exception {
         String lines = "# old\n\nssh-ed25519 " + GOOD.base64() + " host\n";
         assertThat(read(lines.getBytes(StandardCharsets.US_ASCII)).has(GOOD)).isTrue();
-        assertThatThrownBy(() ->
-                        read((lines + "ssh-ed25519 AAAA\n").getBytes(StandardCharsets.US_ASCII)))
+        assertThatThrownBy(() -> read((lines + "ssh-ed25519 AAAA\n").getBytes(StandardCharsets.US_ASCII)))
                 .isInstanceOf(IOException.class);
         byte[] whole = Base64.getDecoder().decode(KEYS);
-        assertThatThrownBy(() -> read(Arrays.copyOf(whole, whole.length - 9)))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> read(Arrays.copyOf(whole, whole.length - 9))).isInstanceOf(IOException.class);
     }
 }

@@ -12,23 +12,20 @@ final class SudoShellTest {
 
     @Test
     void no_password_is_suggested_when_sudo_is_missing() {
-        for (String said :
-                new String[] {
-                    "env: ‘sudo’: No such file or directory",
-                    "env: »sudo“: Datei oder Verzeichnis nicht gefunden",
-                    "env: sudo: No such file or directory"
-                }) {
+        for (String said : new String[] {
+            "env: ‘sudo’: No such file or directory",
+            "env: »sudo“: Datei oder Verzeichnis nicht gefunden",
+            "env: sudo: No such file or directory"
+        }) {
             assertThat(SudoShell.reason(said, false)).isEqualTo("sudo is not installed");
-            assertThat(help(said))
-                    .isEqualTo("install sudo on the host, or log in as root (ansible_user)");
+            assertThat(help(said)).isEqualTo("install sudo on the host, or log in as root (ansible_user)");
         }
     }
 
     @Test
     void a_password_is_suggested_only_when_sudo_needs_one() {
         assertThat(help("")).startsWith("give the sudo password with -K");
-        assertThat(SudoShell.reason("Sorry, try again.", true))
-                .isEqualTo("sudo rejected the password");
+        assertThat(SudoShell.reason("Sorry, try again.", true)).isEqualTo("sudo rejected the password");
         assertThat(help("Sorry, try again.")).startsWith("give the sudo password with -K");
         String expired = "sudo: Account or password is expired, reset your password and try again";
         assertThat(SudoShell.reason(expired, true)).isEqualTo("sudo reported: " + expired);

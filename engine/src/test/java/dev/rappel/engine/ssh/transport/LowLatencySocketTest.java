@@ -25,8 +25,7 @@ final class LowLatencySocketTest {
         try (ServerSocket server = new ServerSocket(0, 5, here)) {
             port = server.getLocalPort();
             for (List<InetAddress> both : List.of(List.of(nowhere, here), List.of(here, nowhere))) {
-                try (LowLatencySocket socket =
-                        LowLatencySocket.toFirst(both, port, LIMIT, SourceAddress.ANY)) {
+                try (LowLatencySocket socket = LowLatencySocket.toFirst(both, port, LIMIT, SourceAddress.ANY)) {
                     assertThat(socket.getInetAddress()).isEqualTo(here);
                 }
             }
@@ -43,19 +42,16 @@ final class LowLatencySocketTest {
         InetAddress here = InetAddress.getLoopbackAddress();
         SourceAddress second = from("127.0.0.2");
         try (ServerSocket server = new ServerSocket(0, 5, here);
-                LowLatencySocket _ =
-                        LowLatencySocket.toFirst(
-                                List.of(here), server.getLocalPort(), LIMIT, second);
+                LowLatencySocket _ = LowLatencySocket.toFirst(List.of(here), server.getLocalPort(), LIMIT, second);
                 Socket seen = server.accept()) {
             assertThat(seen.getInetAddress()).isEqualTo(InetAddress.getByName("127.0.0.2"));
 
             // An address for documentation, which no machine has.
             for (SourceAddress missing : List.of(from("192.0.2.1"), from("::1"))) {
-                assertThatThrownBy(() ->
-                                LowLatencySocket.toFirst(
-                                        List.of(here), server.getLocalPort(), LIMIT, missing))
+                assertThatThrownBy(() -> LowLatencySocket.toFirst(List.of(here), server.getLocalPort(), LIMIT, missing))
                         .isInstanceOf(SourceAddress.Missing.class)
-                        .hasMessageStartingWith("BindAddress " + missing.address().orElseThrow());
+                        .hasMessageStartingWith(
+                                "BindAddress " + missing.address().orElseThrow());
             }
         }
     }
@@ -63,12 +59,9 @@ final class LowLatencySocketTest {
     @Test
     void the_address_of_an_interface_has_the_family_of_the_host() throws Exception {
         InetAddress here = InetAddress.getLoopbackAddress();
-        SourceAddress loopback =
-                new SourceAddress(SourceAddress.Family.IPV4, Optional.empty(), Optional.of("lo"));
+        SourceAddress loopback = new SourceAddress(SourceAddress.Family.IPV4, Optional.empty(), Optional.of("lo"));
         try (ServerSocket server = new ServerSocket(0, 5, here);
-                LowLatencySocket _ =
-                        LowLatencySocket.toFirst(
-                                List.of(here), server.getLocalPort(), LIMIT, loopback);
+                LowLatencySocket _ = LowLatencySocket.toFirst(List.of(here), server.getLocalPort(), LIMIT, loopback);
                 Socket seen = server.accept()) {
             assertThat(seen.getInetAddress()).isEqualTo(here);
         }

@@ -38,27 +38,19 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     /** The effect of an act that leaves the group in existence. */
     record GroupCreated(String name) implements Effect {}
 
-    public static final ModuleSpec<GroupArguments> SPEC =
-            ModuleSpec.of(
-                            "group",
-                            GroupArguments.class,
-                            """
-                            Creates, changes or removes a local group. Changing the GID does not update \
-                            existing files.\
-                            """,
-                            """
-                            - name: Create the application group
-                              group:
-                                name: app
-                                system: true
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput("name", ValueType.Simple.TEXT, "The group's name."),
-                            new DeclaredOutput(
-                                    "gid",
-                                    ValueType.Simple.INT,
-                                    "The GID; -1 if the group does not exist."));
+    public static final ModuleSpec<GroupArguments> SPEC = ModuleSpec.of("group", GroupArguments.class, """
+        Creates, changes or removes a local group. Changing the GID does not update \
+        existing files.\
+        """, """
+        - name: Create the application group
+          group:
+            name: app
+            system: true
+          become: true
+        """)
+            .results(
+                    new DeclaredOutput("name", ValueType.Simple.TEXT, "The group's name."),
+                    new DeclaredOutput("gid", ValueType.Simple.INT, "The GID; -1 if the group does not exist."));
 
     @Override
     public ModuleSpec<GroupArguments> spec() {
@@ -69,21 +61,18 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     @Override
     public ObservationMethod<Group> observe(ModuleCall<GroupArguments> call) {
         return new ObservationMethod.Scripted<>(
-                ScriptFactory.reading(
-                        """
-                        # A group, and whose first one it is
-                        echo "me=$(id -u)"
-                        l=$(getent group "$1"); rc=$?
-                        [ $rc != 2 ] || exit 0
-                        [ $rc = 0 ] || exit $rc
-                        echo "group=$l"
-                        l=${l#*:*:} gid=${l%%:*}
-                        while IFS=: read -r u _ _ g _; do
-                          [ "$g" != "$gid" ] || { echo "first=$u"; break; }
-                        done < /etc/passwd
-                        """,
-                        call.args().name()),
-                GroupModule::read);
+                ScriptFactory.reading("""
+                    # A group, and whose first one it is
+                    echo "me=$(id -u)"
+                    l=$(getent group "$1"); rc=$?
+                    [ $rc != 2 ] || exit 0
+                    [ $rc = 0 ] || exit $rc
+                    echo "group=$l"
+                    l=${l#*:*:} gid=${l%%:*}
+                    while IFS=: read -r u _ _ g _; do
+                      [ "$g" != "$gid" ] || { echo "first=$u"; break; }
+                    done < /etc/passwd
+                    """, call.args().name()), GroupModule::read);
     }
 
     private static Group read(ScriptResult reply) throws Failure {
@@ -118,7 +107,8 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
         if (!wanted) {
             return state.first().isPresent()
                     ? new Change.Blocked<>(
-                            name + " is the primary group of user " + state.first().get(),
+                            name + " is the primary group of user "
+                                    + state.first().get(),
                             "change that user's `group`, or remove the user, in an earlier task",
                             Change.Lifted.BY_ACTS)
                     : change(
@@ -155,13 +145,10 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     private static Change<Group> change(
             Act.Kind kind, ModuleCall<GroupArguments> call, String what, Group then, Step step) {
         String name = call.args().name();
-        Act act =
-                Act.quiet(kind, "group " + name, what, step)
-                        .having(kind == Act.Kind.REMOVE ? List.of() : List.of(new GroupCreated(name)));
+        Act act = Act.quiet(kind, "group " + name, what, step)
+                .having(kind == Act.Kind.REMOVE ? List.of() : List.of(new GroupCreated(name)));
         return new Change.Some<>(
-                List.of(act),
-                then,
-                then.gid().isEmpty() && kind == Act.Kind.CREATE ? Set.of("gid") : Set.of());
+                List.of(act), then, then.gid().isEmpty() && kind == Act.Kind.CREATE ? Set.of("gid") : Set.of());
     }
 
     /**
@@ -174,21 +161,14 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
         if (before.gid().isEmpty()) {
             return new Undo.Steps(
                     List.of(),
-                    List.of(
-                            ScriptFactory.step(
-                                    "! getent group \"$1\" >/dev/null || groupdel \"$1\"", name)));
+                    List.of(ScriptFactory.step("! getent group \"$1\" >/dev/null || groupdel \"$1\"", name)));
         }
         return new Undo.Steps(
-                List.of(
-                        ScriptFactory.step(
-                                """
-                                if getent group "$1" > /dev/null; then groupmod -g "$2" "$1"
-                                else groupadd -g "$2" "$1" && gpasswd -M "$3" "$1"
-                                fi
-                                """,
-                                name,
-                                Long.toString(before.gid().get()),
-                                before.members())));
+                List.of(ScriptFactory.step("""
+                    if getent group "$1" > /dev/null; then groupmod -g "$2" "$1"
+                    else groupadd -g "$2" "$1" && gpasswd -M "$3" "$1"
+                    fi
+                    """, name, Long.toString(before.gid().get()), before.members())));
     }
 
     @Override

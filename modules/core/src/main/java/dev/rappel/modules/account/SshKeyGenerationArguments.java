@@ -8,27 +8,26 @@ import java.util.Optional;
 
 /** Arguments of {@code user} for the user's own SSH key. */
 record SshKeyGenerationArguments(
-        @Doc(
-                        "Whether to generate an SSH key without a passphrase for the user. An existing key is kept.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean generateSshKey,
+        @Doc("Whether to generate an SSH key without a passphrase for the user. An existing key is kept.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean generateSshKey,
+
         @Doc("The type of a new key.") @DefaultValue("rsa") @ExampleValue("ed25519")
-                Type sshKeyType,
-        @Doc("The size of a new key in bits. Default: that of `ssh-keygen` for the type.")
-                @ExampleValue("4096")
-                Optional<Integer> sshKeyBits,
-        @Doc(
-                        "The key file, relative to the home directory unless absolute. Default: `.ssh/id_TYPE`.")
-                @ExampleValue(".ssh/id_deploy")
-                Optional<String> sshKeyFile,
-        @Doc("The comment of a new key. Default: the user name and host name.")
-                @ExampleValue("deploy@example.com")
-                Optional<String> sshKeyComment) {
+        Type sshKeyType,
+
+        @Doc("The size of a new key in bits. Default: that of `ssh-keygen` for the type.") @ExampleValue("4096")
+        Optional<Integer> sshKeyBits,
+
+        @Doc("The key file, relative to the home directory unless absolute. Default: `.ssh/id_TYPE`.")
+        @ExampleValue(".ssh/id_deploy")
+        Optional<String> sshKeyFile,
+
+        @Doc("The comment of a new key. Default: the user name and host name.") @ExampleValue("deploy@example.com")
+        Optional<String> sshKeyComment) {
 
     SshKeyGenerationArguments {
-        sshKeyFile.ifPresent(file ->
-                UserArguments.checkPath("ssh_key_file", file.startsWith("/") ? file : "/" + file));
+        sshKeyFile.ifPresent(file -> UserArguments.checkPath("ssh_key_file", file.startsWith("/") ? file : "/" + file));
         if (sshKeyBits.filter(bits -> bits < 1).isPresent()) {
             throw new IllegalArgumentException("`ssh_key_bits` must be positive");
         }

@@ -13,56 +13,63 @@ import java.util.regex.Pattern;
 /** Arguments of {@code user}. Names follow Ansible where the meaning is the same. */
 public record UserArguments(
         @Doc("The name of the user.") @ExampleValue("app") String name,
-        @Doc("The UID. Default: any unused one.") @ExampleValue("1500") Optional<Long> uid,
-        @Doc("The primary group. Default for a new user: a group named after the user.")
-                @ExampleValue("app")
-                Optional<String> group,
+
+        @Doc("The UID. Default: any unused one.") @ExampleValue("1500")
+        Optional<Long> uid,
+
+        @Doc("The primary group. Default for a new user: a group named after the user.") @ExampleValue("app")
+        Optional<String> group,
+
         @Doc("The supplementary groups; `[]` for none. If omitted, they are left unchanged.")
-                @ExampleValue("[docker, adm]")
-                Optional<List<String>> groups,
+        @ExampleValue("[docker, adm]")
+        Optional<List<String>> groups,
+
         @Doc("Whether the user stays in groups that `groups` does not list.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean append,
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean append,
+
         @Doc("The login shell.") @ExampleValue("/bin/bash") Optional<String> shell,
-        @Doc(
-                        "The home directory. Files in the old one are not moved. Default for a new user: `/home/NAME`.")
-                @ExampleValue("/srv/app")
-                Optional<String> home,
+
+        @Doc("The home directory. Files in the old one are not moved. Default for a new user: `/home/NAME`.")
+        @ExampleValue("/srv/app")
+        Optional<String> home,
+
         @Doc("Whether to create a missing home directory from `/etc/skel`.")
-                @DefaultValue("true")
-                @ExampleValue("false")
-                boolean createHome,
-        @Doc("Whether a new user is created as a system user.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean system,
-        @Doc(
-                        "The password hash, as printed by `openssl passwd -6`; `!` disables password login. If omitted, the password is left unchanged.")
-                @ExampleValue("\"$6$salt$hash\"")
-                Optional<Value.Secret> password,
-        @Doc(
-                        "`always` also sets `password` for an existing user; `on_create` sets it only for a new user.")
-                @DefaultValue("always")
-                @ExampleValue("on_create")
-                String updatePassword,
-        @Doc("The user's full name, or a description of the account.")
-                @ExampleValue("The application")
-                Optional<String> comment,
-        @Doc("Whether the user should exist (`present`) or not (`absent`).")
-                @DefaultValue("present")
-                GroupArguments.State state,
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean createHome,
+
+        @Doc("Whether a new user is created as a system user.") @DefaultValue("false") @ExampleValue("true")
+        boolean system,
+
+        @Doc("The password hash, as printed by `openssl passwd -6`; `!` disables password login. If omitted, the"
+                + " password is left unchanged.")
+        @ExampleValue("\"$6$salt$hash\"")
+        Optional<Value.Secret> password,
+
+        @Doc("`always` also sets `password` for an existing user; `on_create` sets it only for a new user.")
+        @DefaultValue("always")
+        @ExampleValue("on_create")
+        String updatePassword,
+
+        @Doc("The user's full name, or a description of the account.") @ExampleValue("The application")
+        Optional<String> comment,
+
+        @Doc("Whether the user should exist (`present`) or not (`absent`).") @DefaultValue("present")
+        GroupArguments.State state,
+
         @Doc("With `state: absent`, whether to also remove the home directory and mail spool.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean remove,
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean remove,
+
         @FlattenedRecord SshKeyGenerationArguments sshKey) {
 
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[^/:\\p{Cntrl}]+)+");
 
     /** A crypt(5) hash or a marker that locks the account. Does not match a plaintext password. */
-    private static final Pattern HASH =
-            Pattern.compile("[!*]{0,2}(\\$[^$:\\s]+\\$[^:\\s]+)?|[!*]{1,2}[^:\\s]*");
+    private static final Pattern HASH = Pattern.compile("[!*]{0,2}(\\$[^$:\\s]+\\$[^:\\s]+)?|[!*]{1,2}[^:\\s]*");
 
     public UserArguments {
         GroupArguments.checkName("name", name);

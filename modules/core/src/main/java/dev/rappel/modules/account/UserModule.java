@@ -60,49 +60,38 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             Optional<String> sharedGroup) {}
 
     /** The user's {@code /etc/passwd} entry, plus the name of the primary group. */
-    public record Entry(
-            long uid, String gid, String group, String comment, String home, String shell) {}
+    public record Entry(long uid, String gid, String group, String comment, String home, String shell) {}
 
-    public static final ModuleSpec<UserArguments> SPEC =
-            ModuleSpec.of(
-                            "user",
-                            UserArguments.class,
-                            """
-                            Creates, changes or removes a local user. For an existing user, only the \
-                            attributes that the task specifies are changed.\
-                            """,
-                            """
-                            - name: Create the application user
-                              user:
-                                name: app
-                                groups: [adm]
-                                append: true
-                                shell: /usr/sbin/nologin
-                                system: true
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput("name", ValueType.Simple.TEXT, "The user's name."),
-                            new DeclaredOutput(
-                                    "uid",
-                                    ValueType.Simple.INT,
-                                    "The UID; -1 if the user does not exist."),
-                            new DeclaredOutput(
-                                    "group",
-                                    ValueType.Simple.INT,
-                                    "The GID of the primary group; -1 if the user does not exist."),
-                            new DeclaredOutput(
-                                    "home", ValueType.Simple.TEXT, "The user's home directory."),
-                            new DeclaredOutput(
-                                    "shell", ValueType.Simple.TEXT, "The user's login shell."),
-                            new DeclaredOutput(
-                                    "ssh_key_file",
-                                    ValueType.Simple.TEXT,
-                                    "The path of the key; empty without `generate_ssh_key`."),
-                            new DeclaredOutput(
-                                    SSH_PUBLIC_KEY,
-                                    ValueType.Simple.TEXT,
-                                    "The public key; empty without `generate_ssh_key`."));
+    public static final ModuleSpec<UserArguments> SPEC = ModuleSpec.of("user", UserArguments.class, """
+        Creates, changes or removes a local user. For an existing user, only the \
+        attributes that the task specifies are changed.\
+        """, """
+        - name: Create the application user
+          user:
+            name: app
+            groups: [adm]
+            append: true
+            shell: /usr/sbin/nologin
+            system: true
+          become: true
+        """)
+            .results(
+                    new DeclaredOutput("name", ValueType.Simple.TEXT, "The user's name."),
+                    new DeclaredOutput("uid", ValueType.Simple.INT, "The UID; -1 if the user does not exist."),
+                    new DeclaredOutput(
+                            "group",
+                            ValueType.Simple.INT,
+                            "The GID of the primary group; -1 if the user does not exist."),
+                    new DeclaredOutput("home", ValueType.Simple.TEXT, "The user's home directory."),
+                    new DeclaredOutput("shell", ValueType.Simple.TEXT, "The user's login shell."),
+                    new DeclaredOutput(
+                            "ssh_key_file",
+                            ValueType.Simple.TEXT,
+                            "The path of the key; empty without `generate_ssh_key`."),
+                    new DeclaredOutput(
+                            SSH_PUBLIC_KEY,
+                            ValueType.Simple.TEXT,
+                            "The public key; empty without `generate_ssh_key`."));
 
     private static final String SCRIPT = ScriptFactory.text(UserModule.class, "user.sh");
 
@@ -114,20 +103,17 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     @Override
     public ObservationMethod<User> observe(ModuleCall<UserArguments> call) {
         UserArguments args = call.args();
-        Stream<Value> words =
-                Stream.of(
-                        new Value.Text("look"),
-                        new Value.Text(args.name()),
-                        hash(args),
-                        new Value.Text(args.home().orElse("")),
-                        new Value.Text(args.sshKey().generateSshKey() ? args.sshKey().file() : ""));
-        Stream<Value> groups =
-                Stream.concat(args.group().stream(), args.groups().stream().flatMap(List::stream))
-                        .map(Value.Text::new);
-        Script script =
-                Script.of(SCRIPT, TIMEOUT, Stream.concat(words, groups).toArray(Value[]::new));
-        return new ObservationMethod.Scripted<>(
-                script.having(Script.Impact.NONE), UserModule::read);
+        Stream<Value> words = Stream.of(
+                new Value.Text("look"),
+                new Value.Text(args.name()),
+                hash(args),
+                new Value.Text(args.home().orElse("")),
+                new Value.Text(args.sshKey().generateSshKey() ? args.sshKey().file() : ""));
+        Stream<Value> groups = Stream.concat(
+                        args.group().stream(), args.groups().stream().flatMap(List::stream))
+                .map(Value.Text::new);
+        Script script = Script.of(SCRIPT, TIMEOUT, Stream.concat(words, groups).toArray(Value[]::new));
+        return new ObservationMethod.Scripted<>(script.having(Script.Impact.NONE), UserModule::read);
     }
 
     private static Value hash(UserArguments args) {
@@ -141,14 +127,13 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 output.getOrDefault("me", "").equals("0"),
                 entry.length < 7
                         ? Optional.empty()
-                        : Optional.of(
-                                new Entry(
-                                        Long.parseLong(entry[2]),
-                                        entry[3],
-                                        output.getOrDefault("group", ""),
-                                        entry[4],
-                                        entry[5],
-                                        entry[6])),
+                        : Optional.of(new Entry(
+                                Long.parseLong(entry[2]),
+                                entry[3],
+                                output.getOrDefault("group", ""),
+                                entry[4],
+                                entry[5],
+                                entry[6])),
                 names(output, "in:"),
                 names(output, "missing:"),
                 output.containsKey("home"),
@@ -168,11 +153,10 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     /** Accounts for groups that earlier tasks will create. */
     @Override
     public User predict(User observed, ModuleCall<UserArguments> call, List<Act> earlier) {
-        Set<String> created =
-                earlier.stream()
-                        .flatMap(act -> act.effects(GroupModule.GroupCreated.class))
-                        .map(GroupModule.GroupCreated::name)
-                        .collect(Collectors.toSet());
+        Set<String> created = earlier.stream()
+                .flatMap(act -> act.effects(GroupModule.GroupCreated.class))
+                .map(GroupModule.GroupCreated::name)
+                .collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(observed.missing());
         missing.removeAll(created);
         return new User(
@@ -197,10 +181,9 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     public Change<User> diff(User state, ModuleCall<UserArguments> call) {
         UserArguments args = call.args();
         boolean wanted = args.state() == GroupArguments.State.PRESENT;
-        List<Act> acts =
-                wanted
-                        ? present(state, args)
-                        : state.entry().stream().map(entry -> removal(entry, args)).toList();
+        List<Act> acts = wanted
+                ? present(state, args)
+                : state.entry().stream().map(entry -> removal(entry, args)).toList();
         if (acts.isEmpty()) {
             return new Change.None<>();
         }
@@ -231,8 +214,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     private static Step step(UserArguments args, String what, String... more) {
         return ScriptFactory.step(
                 SCRIPT,
-                Stream.concat(Stream.of(what, args.name()), Stream.of(more))
-                        .toArray(String[]::new));
+                Stream.concat(Stream.of(what, args.name()), Stream.of(more)).toArray(String[]::new));
     }
 
     private static List<Act> present(User state, UserArguments args) {
@@ -247,10 +229,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             groups.addAll(state.groups());
         }
         options.add(
-                "-G",
-                "groups",
-                Optional.of(String.join(",", state.groups())),
-                Optional.of(String.join(",", groups)));
+                "-G", "groups", Optional.of(String.join(",", state.groups())), Optional.of(String.join(",", groups)));
         List<Step> steps = new ArrayList<>();
         if (now.isEmpty()) {
             options.words.addFirst(args.group().orElse(""));
@@ -268,17 +247,10 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 steps.add(step(args, "change", options.words.toArray(String[]::new)));
             }
         }
-        if (args.password().isPresent()
-                && (now.isEmpty() || (args.updatesPassword() && !state.password()))) {
+        if (args.password().isPresent() && (now.isEmpty() || (args.updatesPassword() && !state.password()))) {
             options.texts.add("password");
-            steps.add(
-                    new Step.Run(
-                            Script.of(
-                                    SCRIPT,
-                                    TIMEOUT,
-                                    new Value.Text("password"),
-                                    new Value.Text(args.name()),
-                                    hash(args))));
+            steps.add(new Step.Run(
+                    Script.of(SCRIPT, TIMEOUT, new Value.Text("password"), new Value.Text(args.name()), hash(args))));
         }
         List<Act> acts = new ArrayList<>();
         if (now.isEmpty()) {
@@ -291,20 +263,17 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         String home = home(state, args);
         String ownership = args.name() + ":" + primaryGroup(state, args);
         if (args.createHome() && !state.home()) {
-            acts.add(
-                    Act.quiet(
-                            Act.Kind.CREATE, home, "new, " + ownership, step(args, "home", home)));
+            acts.add(Act.quiet(Act.Kind.CREATE, home, "new, " + ownership, step(args, "home", home)));
         }
         SshKeyGenerationArguments key = args.sshKey();
         if (key.generateSshKey() && state.sshKey().isEmpty()) {
-            Step made =
-                    step(
-                            args,
-                            "key",
-                            key.in(home),
-                            key.sshKeyType().word(),
-                            key.sshKeyBits().map(bits -> "" + bits).orElse(""),
-                            key.sshKeyComment().orElse(""));
+            Step made = step(
+                    args,
+                    "key",
+                    key.in(home),
+                    key.sshKeyType().word(),
+                    key.sshKeyBits().map(bits -> "" + bits).orElse(""),
+                    key.sshKeyComment().orElse(""));
             acts.add(Act.quiet(Act.Kind.CREATE, key.in(home), "new, 0600, " + ownership, made));
         }
         return acts;
@@ -313,10 +282,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     /** The user's primary group once the task is done. */
     private static String primaryGroup(User state, UserArguments args) {
         return args.group()
-                .or(() ->
-                        state.entry()
-                                .map(entry ->
-                                        entry.group().isEmpty() ? entry.gid() : entry.group()))
+                .or(() -> state.entry().map(entry -> entry.group().isEmpty() ? entry.gid() : entry.group()))
                 .or(state::sharedGroup)
                 .orElse(args.name());
     }
@@ -336,10 +302,9 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         void add(String option, String name, Optional<String> now, Optional<String> wanted) {
             if (wanted.isPresent() && !wanted.equals(now)) {
                 words.addAll(List.of(option, wanted.get()));
-                texts.add(
-                        now.filter(old -> !old.isEmpty())
-                                .map(old -> name + " " + old + " → " + wanted.get())
-                                .orElse(name + " " + wanted.get()));
+                texts.add(now.filter(old -> !old.isEmpty())
+                        .map(old -> name + " " + old + " → " + wanted.get())
+                        .orElse(name + " " + wanted.get()));
             }
         }
     }
@@ -362,15 +327,16 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             then.add(step(args, "no-key", key, before.sshFolder() ? "stays" : ""));
         }
         if (made.contains(home) || before.entry().isEmpty()) {
-            then.add(
-                    step(
-                            args,
-                            "gone",
-                            made.contains(home) ? home : "",
-                            before.entry().isEmpty() ? "" : "stays"));
+            then.add(step(
+                    args,
+                    "gone",
+                    made.contains(home) ? home : "",
+                    before.entry().isEmpty() ? "" : "stays"));
         }
         return new Undo.Steps(
-                before.entry().stream().map(entry -> restoreStep(entry, before, args)).toList(),
+                before.entry().stream()
+                        .map(entry -> restoreStep(entry, before, args))
+                        .toList(),
                 then,
                 List.of(step(args, "forget")));
     }

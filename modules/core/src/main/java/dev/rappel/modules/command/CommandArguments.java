@@ -16,19 +16,24 @@ import java.util.stream.Collectors;
         required = true)
 public record CommandArguments(
         @FreeForm
-                @Doc(
-                        "The command and its arguments, split at whitespace with shell quoting rules. It is not run through a shell: `|`, `>` and `*` have no special meaning, and `$NAME` and `~/` are rejected outside single quotes.")
-                @ExampleValue("/usr/bin/appctl reload --all")
-                Optional<String> cmd,
+        @Doc("The command and its arguments, split at whitespace with shell quoting rules. It is not run through a"
+                + " shell: `|`, `>` and `*` have no special meaning, and `$NAME` and `~/` are rejected outside"
+                + " single quotes.")
+        @ExampleValue("/usr/bin/appctl reload --all")
+        Optional<String> cmd,
+
         @Doc("The command and its arguments as a list; each element is passed unchanged.")
-                @ExampleValue("[/usr/bin/appctl, note, 'a literal | sign']")
-                Optional<List<String>> argv,
+        @ExampleValue("[/usr/bin/appctl, note, 'a literal | sign']")
+        Optional<List<String>> argv,
+
         @FlattenedRecord CommandOptions options)
         implements CommandOrShellArguments {
 
     public CommandArguments {
         cmd.ifPresent(c -> CommandLineSplitter.split("cmd", c));
-        if (argv.filter(commandLine -> commandLine.isEmpty() || commandLine.getFirst().isEmpty()).isPresent()) {
+        if (argv.filter(commandLine ->
+                        commandLine.isEmpty() || commandLine.getFirst().isEmpty())
+                .isPresent()) {
             throw new IllegalArgumentException("`argv` must start with a command");
         }
     }
@@ -50,10 +55,7 @@ public record CommandArguments(
 
     private static String quoted(String word) {
         boolean plain =
-                !word.isEmpty()
-                        && word.chars()
-                                .noneMatch(
-                                        c -> Character.isWhitespace(c) || "'\"\\".indexOf(c) >= 0);
+                !word.isEmpty() && word.chars().noneMatch(c -> Character.isWhitespace(c) || "'\"\\".indexOf(c) >= 0);
         return plain ? word : "'" + word.replace("'", "'\\''").replace("\n", "⏎") + "'";
     }
 }

@@ -17,44 +17,48 @@ import java.util.regex.Pattern;
  * Names follow Ansible where the meaning is the same.
  */
 public record CommandOptions(
-        @Doc(
-                        "The working directory. `~/` is the user's home directory, here and in `creates` and `removes`.")
-                @ExampleValue("/srv/app")
-                Optional<String> chdir,
-        @Doc(
-                        "A path or glob; if it exists, the command is skipped. The task fails if the command does not create it.")
-                @ExampleValue("/srv/app/.initialised")
-                Optional<String> creates,
-        @Doc("A path or glob; if it does not exist, the command is skipped.")
-                @ExampleValue("/srv/app/old.lock")
-                Optional<String> removes,
-        @Doc(
-                        "A read-only sh command; if it exits with status 0, the command is skipped. The task fails unless it exits with 0 after the command has run.")
-                @ExampleValue("grep -q '^ready$' /run/app/state")
-                Optional<String> unless,
-        @Doc("The standard input of the command. A missing final newline is added.")
-                @ExampleValue("yes")
-                Optional<String> stdin,
+        @Doc("The working directory. `~/` is the user's home directory, here and in `creates` and `removes`.")
+        @ExampleValue("/srv/app")
+        Optional<String> chdir,
+
+        @Doc("A path or glob; if it exists, the command is skipped. The task fails if the command does not create it.")
+        @ExampleValue("/srv/app/.initialised")
+        Optional<String> creates,
+
+        @Doc("A path or glob; if it does not exist, the command is skipped.") @ExampleValue("/srv/app/old.lock")
+        Optional<String> removes,
+
+        @Doc("A read-only sh command; if it exits with status 0, the command is skipped. The task fails unless it"
+                + " exits with 0 after the command has run.")
+        @ExampleValue("grep -q '^ready$' /run/app/state")
+        Optional<String> unless,
+
+        @Doc("The standard input of the command. A missing final newline is added.") @ExampleValue("yes")
+        Optional<String> stdin,
+
         @Doc("Environment variables for the command. Secrets do not appear in the process list.")
-                @DefaultValue("{}")
-                @ExampleValue("{APP_HOME: /srv/app}")
-                Map<String, String> environment,
-        @Doc("The exit statuses that count as success.")
-                @DefaultValue("[0]")
-                @ExampleValue("[0, 3]")
-                List<Integer> ok,
+        @DefaultValue("{}")
+        @ExampleValue("{APP_HOME: /srv/app}")
+        Map<String, String> environment,
+
+        @Doc("The exit statuses that count as success.") @DefaultValue("[0]") @ExampleValue("[0, 3]")
+        List<Integer> ok,
+
         @Doc("How long the command may run before it is killed and the task fails.")
-                @DefaultValue("10m")
-                @ExampleValue("90s")
-                Duration deadline,
-        @Doc(
-                        "Whether the command is read-only. It then also runs during planning and never reports a change. A status that is not in `ok` fails the task.")
-                @DefaultValue("false")
-                boolean readOnly,
-        @Doc(
-                        "The unit that the command may stop or restart, or `host`. The command is then guarded like a restart. If a command with `host` reboots the host, the task waits up to `deadline` for the host to come back.")
-                @ExampleValue("etcd")
-                Optional<String> disrupts) {
+        @DefaultValue("10m")
+        @ExampleValue("90s")
+        Duration deadline,
+
+        @Doc("Whether the command is read-only. It then also runs during planning and never reports a change. A"
+                + " status that is not in `ok` fails the task.")
+        @DefaultValue("false")
+        boolean readOnly,
+
+        @Doc("The unit that the command may stop or restart, or `host`. The command is then guarded like a restart."
+                + " If a command with `host` reboots the host, the task waits up to `deadline` for the host to"
+                + " come back.")
+        @ExampleValue("etcd")
+        Optional<String> disrupts) {
     private static final String WHOLE_HOST = "host";
 
     private static final Pattern EXPANSION = Pattern.compile("^~(?!/)|\\$\\{?[A-Za-z_]");
@@ -62,13 +66,11 @@ public record CommandOptions(
 
     public CommandOptions {
         if (chdir.filter(c -> !c.startsWith("/") && !c.startsWith("~/")).isPresent()) {
-            throw new IllegalArgumentException(
-                    "`chdir` must be an absolute path, starting with `/` or `~/`");
+            throw new IllegalArgumentException("`chdir` must be an absolute path, starting with `/` or `~/`");
         }
         for (Optional<String> text : List.of(creates, removes, unless)) {
             if (text.filter(String::isBlank).isPresent()) {
-                throw new IllegalArgumentException(
-                        "`creates`, `removes` and `unless` must not be empty");
+                throw new IllegalArgumentException("`creates`, `removes` and `unless` must not be empty");
             }
         }
         for (Optional<String> path : List.of(creates, removes)) {
@@ -79,7 +81,8 @@ public record CommandOptions(
         }
         if (readOnly && (creates.isPresent() || removes.isPresent() || unless.isPresent())) {
             throw new IllegalArgumentException(
-                    "`read_only` cannot be combined with `creates`, `removes` or `unless`: a read-only command always runs");
+                    "`read_only` cannot be combined with `creates`, `removes` or `unless`: a read-only command always"
+                            + " runs");
         }
         if (readOnly && disrupts.isPresent()) {
             throw new IllegalArgumentException("`read_only` and `disrupts` are mutually exclusive");
@@ -107,11 +110,8 @@ public record CommandOptions(
 
     /** The disruption that the playbook declares for the command. */
     Optional<Disruption> disruption() {
-        return disrupts.map(name ->
-                new Disruption(
-                        disruptsHost()
-                                ? new Disruption.WholeHost()
-                                : new Disruption.Unit(UnitName.withType(name)),
-                        Disruption.Extent.UNKNOWN));
+        return disrupts.map(name -> new Disruption(
+                disruptsHost() ? new Disruption.WholeHost() : new Disruption.Unit(UnitName.withType(name)),
+                Disruption.Extent.UNKNOWN));
     }
 }

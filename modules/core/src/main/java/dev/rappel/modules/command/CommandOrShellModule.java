@@ -25,8 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The common base of {@code command} and {@code shell}. */
-abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
-        implements Module<A, CommandState> {
+abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> implements Module<A, CommandState> {
     private static final Set<String> RESULT =
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int MAX_OUTPUT_LINES = 20;
@@ -41,17 +40,15 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
     public ObservationMethod<CommandState> observe(ModuleCall<A> call) {
         CommandOptions args = call.args().options();
         if (args.readOnly()) {
-            return new ObservationMethod.Direct<>(host ->
-                    new CommandState(
-                            new Need.Yes(), Optional.of(run(host, CommandScript.run(call)))));
+            return new ObservationMethod.Direct<>(
+                    host -> new CommandState(new Need.Yes(), Optional.of(run(host, CommandScript.run(call)))));
         }
         Optional<Ran> ran = call.done().map(CommandResultFormat::read);
         if (!args.conditional() && args.chdir().isEmpty()) {
             return new ObservationMethod.Known<>(new CommandState(new Need.Yes(), ran));
         }
         return new ObservationMethod.Scripted<>(
-                CommandScript.needed(call),
-                reply -> new CommandState(CommandScript.read(args, reply), ran));
+                CommandScript.needed(call), reply -> new CommandState(CommandScript.read(args, reply), ran));
     }
 
     @Override
@@ -74,17 +71,13 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         }
         if (args.removes().isPresent()) {
             // If the file may still exist, the plan shows the command.
-            List<Act> certain =
-                    earlier.stream()
-                            .filter(act -> act.effects(PossibleRemoval.class).findAny().isEmpty())
-                            .toList();
+            List<Act> certain = earlier.stream()
+                    .filter(act -> act.effects(PossibleRemoval.class).findAny().isEmpty())
+                    .toList();
             Optional<Boolean> made =
                     PlannedPathCheck.willExist(path(args, args.removes().get()), certain);
             if (made.isPresent()) {
-                need =
-                        made.get()
-                                ? new Need.Yes()
-                                : new Need.No("the `removes` path does not exist");
+                need = made.get() ? new Need.Yes() : new Need.No("the `removes` path does not exist");
             }
         }
         return new CommandState(need, observed.ran());
@@ -93,7 +86,8 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
     /** {@code unless} is an arbitrary command too, so it may depend on any host state. */
     @Override
     public boolean seesAnything(ModuleCall<A> call) {
-        return call.args().options().readOnly() || call.args().options().unless().isPresent();
+        return call.args().options().readOnly()
+                || call.args().options().unless().isPresent();
     }
 
     @Override
@@ -127,25 +121,21 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         return switch (state.need()) {
             case Need.No _ -> new Change.None<>();
             case Need.MissingDirectory(String folder) ->
-                    new Change.Blocked<>(
-                            "the working directory " + folder + " does not exist",
-                            "create it first, or correct `chdir`",
-                            Change.Lifted.BY_ACTS);
+                new Change.Blocked<>(
+                        "the working directory " + folder + " does not exist",
+                        "create it first, or correct `chdir`",
+                        Change.Lifted.BY_ACTS);
             case Need.Yes _ -> {
-                Act act =
-                        Act.quiet(
-                                kind(args),
-                                subject(call),
-                                "runs "
-                                        + shown(call)
-                                        + args.disrupts()
-                                                .map(name ->
-                                                        "\nmay interrupt "
-                                                                + (args.disruptsHost()
-                                                                        ? "the host"
-                                                                        : UnitName.withType(name)))
-                                                .orElse(""),
-                                new Step.Run(CommandScript.run(call)));
+                Act act = Act.quiet(
+                        kind(args),
+                        subject(call),
+                        "runs "
+                                + shown(call)
+                                + args.disrupts()
+                                        .map(name -> "\nmay interrupt "
+                                                + (args.disruptsHost() ? "the host" : UnitName.withType(name)))
+                                        .orElse(""),
+                        new Step.Run(CommandScript.run(call)));
                 if (act.kind() == Act.Kind.REMOVE) {
                     act = act.having(List.of(new PossibleRemoval()));
                 }
@@ -211,15 +201,12 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
     }
 
     @Override
-    public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act)
-            throws Failure, InterruptedException {
-        Ran ran =
-                call.args().options().disruptsHost()
-                        ? runAndAwaitReboot(host, call)
-                        : run(host, CommandScript.run(call));
+    public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
+        Ran ran = call.args().options().disruptsHost()
+                ? runAndAwaitReboot(host, call)
+                : run(host, CommandScript.run(call));
         if (!call.args().options().ok().contains(ran.status())) {
-            throw CommandResultFormat.failure(
-                    isSecret(call) ? "the command" : "`" + shown(call) + "`", ran);
+            throw CommandResultFormat.failure(isSecret(call) ? "the command" : "`" + shown(call) + "`", ran);
         }
         return CommandResultFormat.write(ran);
     }
@@ -229,18 +216,16 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
      * still run, so without waiting the next host would be interrupted before this one has gone
      * down.
      */
-    private Ran runAndAwaitReboot(HostAccess host, ModuleCall<A> call)
-            throws Failure, InterruptedException {
+    private Ran runAndAwaitReboot(HostAccess host, ModuleCall<A> call) throws Failure, InterruptedException {
         CommandOptions options = call.args().options();
         PossibleReboot reboot = PossibleReboot.on(host, options.deadline());
         // If the shutdown kills the command, its status is lost; the reboot counts as success.
-        Ran cutOff =
-                new Ran(
-                        options.ok().getFirst(),
-                        "",
-                        "",
-                        Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
-                        0);
+        Ran cutOff = new Ran(
+                options.ok().getFirst(),
+                "",
+                "",
+                Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
+                0);
         Ran ran;
         try {
             ran = run(host, CommandScript.run(call));
@@ -273,8 +258,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
 
     @Override
     public Undo undo(CommandState before, ModuleCall<A> call, Change.Some<CommandState> change) {
-        return new Undo.Impossible(
-                "the effects of a command are unknown, so it cannot be rolled back");
+        return new Undo.Impossible("the effects of a command are unknown, so it cannot be rolled back");
     }
 
     @Override

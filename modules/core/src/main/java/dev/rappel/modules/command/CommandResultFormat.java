@@ -34,15 +34,11 @@ final class CommandResultFormat {
 
     static Ran read(Value.MapValue given) {
         return new Ran(
-                given.fields().get("rc") instanceof Value.Int(long status, var _)
-                        ? (int) status
-                        : 0,
+                given.fields().get("rc") instanceof Value.Int(long status, var _) ? (int) status : 0,
                 text(given, "stdout"),
                 text(given, "stderr"),
                 text(given, "start"),
-                given.fields().get("seconds") instanceof Value.Decimal(double seconds, var _)
-                        ? seconds
-                        : 0);
+                given.fields().get("seconds") instanceof Value.Decimal(double seconds, var _) ? seconds : 0);
     }
 
     private static String text(Value.MapValue given, String name) {
@@ -78,16 +74,15 @@ final class CommandResultFormat {
         List<String> errors = CommandOrShellModule.last(ran.err());
         List<String> evidence = new ArrayList<>(CommandOrShellModule.last(ran.out()));
         evidence.addAll(errors);
-        Failure failure =
-                Failure.of(Failure.Kind.FAILED, ended(command, ran))
-                        .why(errors.isEmpty() ? "" : errors.getLast())
-                        .evidence(evidence);
+        Failure failure = Failure.of(Failure.Kind.FAILED, ended(command, ran))
+                .why(errors.isEmpty() ? "" : errors.getLast())
+                .evidence(evidence);
         return failure.help(
                 switch (ran.status()) {
-                    case NOT_FOUND ->
-                            "the command was probably not found on the host; use its absolute path";
+                    case NOT_FOUND -> "the command was probably not found on the host; use its absolute path";
                     case NOT_EXECUTABLE ->
-                            "this user cannot execute the command or enter the working directory: check the permissions, or add `become: true`";
+                        "this user cannot execute the command or enter the working directory: check the permissions,"
+                                + " or add `become: true`";
                     default -> "if this status is not an error, add it to `ok`";
                 });
     }

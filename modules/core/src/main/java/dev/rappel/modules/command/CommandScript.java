@@ -20,59 +20,57 @@ final class CommandScript {
      * is expanded but not split. {@code unless} never appears on a command line, because it may
      * contain a secret.
      */
-    private static final String NEEDED =
-            """
-            folder=$1 creates=$2 removes=$3 unless=$4
-            case $folder in '~/'*) folder=$HOME/${folder#??} ;; esac
-            case $creates in '~/'*) creates=$HOME/${creates#??} ;; esac
-            case $removes in '~/'*) removes=$HOME/${removes#??} ;; esac
-            if [ -n "$folder" ]; then
-              cd -- "$folder" 2>/dev/null || { echo folder; exit 0; }
-            fi
-            there() {
-              pattern=$1 ifs=$IFS
-              IFS=
-              set -- $1
-              IFS=$ifs
-              for f do
-                if [ -e "$f" ] || [ -L "$f" ]; then return 0; fi
-              done
-              case $(LC_ALL=C stat -- "$pattern" 2>&1) in *'Permission denied'*) echo denied; exit 0 ;; esac
-              return 1
-            }
-            if [ -n "$creates" ] && there "$creates"; then echo creates; exit 0; fi
-            if [ -n "$removes" ]; then there "$removes" || { echo removes; exit 0; }; fi
-            if [ -n "$unless" ] && (use_host_locale; eval "$unless") < /dev/null > /dev/null 2>&1; then
-              echo unless
-              exit 0
-            fi
-            echo needed
-            """;
+    private static final String NEEDED = """
+        folder=$1 creates=$2 removes=$3 unless=$4
+        case $folder in '~/'*) folder=$HOME/${folder#??} ;; esac
+        case $creates in '~/'*) creates=$HOME/${creates#??} ;; esac
+        case $removes in '~/'*) removes=$HOME/${removes#??} ;; esac
+        if [ -n "$folder" ]; then
+          cd -- "$folder" 2>/dev/null || { echo folder; exit 0; }
+        fi
+        there() {
+          pattern=$1 ifs=$IFS
+          IFS=
+          set -- $1
+          IFS=$ifs
+          for f do
+            if [ -e "$f" ] || [ -L "$f" ]; then return 0; fi
+          done
+          case $(LC_ALL=C stat -- "$pattern" 2>&1) in *'Permission denied'*) echo denied; exit 0 ;; esac
+          return 1
+        }
+        if [ -n "$creates" ] && there "$creates"; then echo creates; exit 0; fi
+        if [ -n "$removes" ]; then there "$removes" || { echo removes; exit 0; }; fi
+        if [ -n "$unless" ] && (use_host_locale; eval "$unless") < /dev/null > /dev/null 2>&1; then
+          echo unless
+          exit 0
+        fi
+        echo needed
+        """;
 
     /**
      * $1 working directory, $2 whether there is input, $3 input, then the command. The input gets a
      * final newline, which line-oriented programs need.
      */
-    private static final String RUN =
-            """
-            case $1 in
-            '') ;;
-            '~/'*) cd -- "$HOME/${1#??}" || exit 126 ;;
-            *) cd -- "$1" || exit 126 ;;
-            esac
-            use_host_locale
-            if [ "$2" = 1 ]; then
-              input=$3
-              shift 3
-              end='
-            '
-              case $input in '' | *"$end") end= ;; esac
-              printf '%s' "$input$end" | "$@"
-            else
-              shift 3
-              exec "$@" < /dev/null
-            fi
-            """;
+    private static final String RUN = """
+        case $1 in
+        '') ;;
+        '~/'*) cd -- "$HOME/${1#??}" || exit 126 ;;
+        *) cd -- "$1" || exit 126 ;;
+        esac
+        use_host_locale
+        if [ "$2" = 1 ]; then
+          input=$3
+          shift 3
+          end='
+        '
+          case $input in '' | *"$end") end= ;; esac
+          printf '%s' "$input$end" | "$@"
+        else
+          shift 3
+          exec "$@" < /dev/null
+        fi
+        """;
 
     static Script needed(ModuleCall<? extends CommandOrShellArguments> call) {
         CommandOptions args = call.args().options();
@@ -84,9 +82,7 @@ final class CommandScript {
                         call.text("removes", args.removes().orElse("")),
                         call.text("unless", args.unless().orElse(""))),
                 environment(call),
-                args.deadline().compareTo(Duration.ofMinutes(10)) < 0
-                        ? args.deadline()
-                        : Duration.ofMinutes(10));
+                args.deadline().compareTo(Duration.ofMinutes(10)) < 0 ? args.deadline() : Duration.ofMinutes(10));
     }
 
     static Script run(ModuleCall<? extends CommandOrShellArguments> call) {
@@ -95,16 +91,14 @@ final class CommandScript {
         parameters.add(call.text("chdir", args.chdir().orElse("")));
         parameters.add(new Value.Text(args.stdin().isPresent() ? "1" : "0"));
         parameters.add(call.text("stdin", args.stdin().orElse("")));
-        call.args().commandLine().forEach(w -> parameters.add(call.text(call.args().source(), w)));
+        call.args()
+                .commandLine()
+                .forEach(w -> parameters.add(call.text(call.args().source(), w)));
         return new Script(
-                HostLocale.script(args.environment().keySet()) + RUN,
-                parameters,
-                environment(call),
-                args.deadline());
+                HostLocale.script(args.environment().keySet()) + RUN, parameters, environment(call), args.deadline());
     }
 
-    private static SequencedMap<String, Value> environment(
-            ModuleCall<? extends CommandOrShellArguments> call) {
+    private static SequencedMap<String, Value> environment(ModuleCall<? extends CommandOrShellArguments> call) {
         return call.texts("environment", call.args().options().environment());
     }
 
@@ -117,17 +111,13 @@ final class CommandScript {
             case "removes" -> new CommandState.Need.No("the `removes` path does not exist");
             case "unless" -> new CommandState.Need.No("`unless` exits with status 0");
             case "denied" ->
-                    throw Failure.of(
-                                    Failure.Kind.REFUSED,
-                                    "cannot determine whether the command is needed")
-                            .why("permission denied on the path in `creates` or `removes`")
-                            .help("add `become: true` to the task");
+                throw Failure.of(Failure.Kind.REFUSED, "cannot determine whether the command is needed")
+                        .why("permission denied on the path in `creates` or `removes`")
+                        .help("add `become: true` to the task");
             default ->
-                    throw Failure.of(
-                                    Failure.Kind.FAILED,
-                                    "cannot determine whether the command is needed")
-                            .why("unexpected output from the host (status " + reply.status() + ")")
-                            .evidence(CommandOrShellModule.last(reply.err()));
+                throw Failure.of(Failure.Kind.FAILED, "cannot determine whether the command is needed")
+                        .why("unexpected output from the host (status " + reply.status() + ")")
+                        .evidence(CommandOrShellModule.last(reply.err()));
         };
     }
 }

@@ -11,36 +11,25 @@ public final class CommandSpec {
     /** The result fields of {@code command} and {@code shell}. */
     static final DeclaredOutput[] RESULT = {
         new DeclaredOutput("rc", ValueType.Simple.INT, "The exit status."),
+        new DeclaredOutput("stdout", ValueType.Simple.TEXT, "Standard output, without the last line break."),
+        new DeclaredOutput("stderr", ValueType.Simple.TEXT, "Standard error, without the last line break."),
         new DeclaredOutput(
-                "stdout", ValueType.Simple.TEXT, "Standard output, without the last line break."),
+                "stdout_lines", new ValueType.ListType(ValueType.Simple.TEXT), "Standard output as a list of lines."),
         new DeclaredOutput(
-                "stderr", ValueType.Simple.TEXT, "Standard error, without the last line break."),
-        new DeclaredOutput(
-                "stdout_lines",
-                new ValueType.ListType(ValueType.Simple.TEXT),
-                "Standard output as a list of lines."),
-        new DeclaredOutput(
-                "stderr_lines",
-                new ValueType.ListType(ValueType.Simple.TEXT),
-                "Standard error as a list of lines."),
+                "stderr_lines", new ValueType.ListType(ValueType.Simple.TEXT), "Standard error as a list of lines."),
         new DeclaredOutput("start", ValueType.Simple.TEXT, "The start time, in ISO 8601 format."),
         new DeclaredOutput("seconds", ValueType.Simple.DECIMAL, "The run time in seconds.")
     };
 
     public static final ModuleSpec<CommandArguments> COMMAND =
-            ModuleSpec.of(
-                            "command",
-                            CommandArguments.class,
-                            """
-                            Runs a command on the host. Use `creates`, `removes` or `unless` to say when it is \
-                            not needed: without them a plan cannot predict whether it will run, and the \
-                            playbook is not idempotent. It cannot be rolled back.\
-                            """,
-                            """
-                            - name: Prepare the data directory
-                              command:
-                                cmd: /usr/bin/appctl init /srv/app
-                                creates: /srv/app/.initialised
-                            """)
-                    .results(RESULT);
+            ModuleSpec.of("command", CommandArguments.class, """
+                Runs a command on the host. Use `creates`, `removes` or `unless` to say when it is \
+                not needed: without them a plan cannot predict whether it will run, and the \
+                playbook is not idempotent. It cannot be rolled back.\
+                """, """
+                - name: Prepare the data directory
+                  command:
+                    cmd: /usr/bin/appctl init /srv/app
+                    creates: /srv/app/.initialised
+                """).results(RESULT);
 }

@@ -10,14 +10,15 @@ import java.util.List;
 /** Arguments of {@code shell}. Names follow Ansible where the meaning is the same. */
 public record ShellArguments(
         @FreeForm
-                @Doc(
-                        "The script, passed to the shell unchanged: `|`, `>`, `$NAME` and `*` have their usual meaning.")
-                @ExampleValue("\"du -s /srv | cut -f1\"")
-                String cmd,
+        @Doc("The script, passed to the shell unchanged: `|`, `>`, `$NAME` and `*` have their usual meaning.")
+        @ExampleValue("\"du -s /srv | cut -f1\"")
+        String cmd,
+
         @Doc("The absolute path of the shell. It is called with `-c` and the script.")
-                @DefaultValue("/bin/sh")
-                @ExampleValue("/bin/bash")
-                String executable,
+        @DefaultValue("/bin/sh")
+        @ExampleValue("/bin/bash")
+        String executable,
+
         @FlattenedRecord CommandOptions options)
         implements CommandOrShellArguments {
 
@@ -26,8 +27,7 @@ public record ShellArguments(
             throw new IllegalArgumentException("`cmd` is empty");
         }
         if (!executable.startsWith("/")) {
-            throw new IllegalArgumentException(
-                    "`executable` must be an absolute path, starting with `/`");
+            throw new IllegalArgumentException("`executable` must be an absolute path, starting with `/`");
         }
     }
 

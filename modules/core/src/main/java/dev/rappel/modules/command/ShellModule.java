@@ -5,22 +5,17 @@ import dev.rappel.engine.module.ModuleSpec;
 /** Runs a script in a shell. */
 public final class ShellModule extends CommandOrShellModule<ShellArguments> {
     public static final ModuleSpec<ShellArguments> SPEC =
-            ModuleSpec.of(
-                            "shell",
-                            ShellArguments.class,
-                            """
-                            Runs a shell script on the host, with pipes, redirections and expansion. If you \
-                            need none of these, `command` is safer. Use `creates`, `removes` or `unless` to \
-                            say when it is not needed: without them a plan cannot predict whether it will run, \
-                            and the playbook is not idempotent. It cannot be rolled back.\
-                            """,
-                            """
-                            - name: Keep the list of packages
-                              shell:
-                                cmd: dpkg -l | sort > /srv/packages.txt
-                                creates: /srv/packages.txt
-                            """)
-                    .results(CommandSpec.RESULT);
+            ModuleSpec.of("shell", ShellArguments.class, """
+                Runs a shell script on the host, with pipes, redirections and expansion. If you \
+                need none of these, `command` is safer. Use `creates`, `removes` or `unless` to \
+                say when it is not needed: without them a plan cannot predict whether it will run, \
+                and the playbook is not idempotent. It cannot be rolled back.\
+                """, """
+                - name: Keep the list of packages
+                  shell:
+                    cmd: dpkg -l | sort > /srv/packages.txt
+                    creates: /srv/packages.txt
+                """).results(CommandSpec.RESULT);
 
     @Override
     public ModuleSpec<ShellArguments> spec() {

@@ -10,10 +10,12 @@ import java.util.Optional;
 /** Arguments of {@code assert}. Names follow Ansible where the meaning is the same. */
 public record AssertArguments(
         @InterpretedAs(ArgumentTextKind.CONDITION)
-                @Doc("Conditions that must all be true.")
-                @ExampleValue("[\"port > 1024\", \"size(groups['app']) >= 3\"]")
-                List<String> that,
+        @Doc("Conditions that must all be true.")
+        @ExampleValue("[\"port > 1024\", \"size(groups['app']) >= 3\"]")
+        List<String> that,
+
         @Doc("The message if a condition is false.") @ExampleValue("port {{port}} is reserved")
-                Optional<String> failMsg,
+        Optional<String> failMsg,
+
         @Doc("The message if all conditions are true.") @ExampleValue("all checks passed")
-                Optional<String> successMsg) {}
+        Optional<String> successMsg) {}

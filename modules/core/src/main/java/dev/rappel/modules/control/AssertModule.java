@@ -32,8 +32,7 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
 
     @Override
     public ObservationMethod<Verdicts> observe(ModuleCall<AssertArguments> call) {
-        return new ObservationMethod.Known<>(
-                new Verdicts(call.judged().getOrDefault("that", List.of())));
+        return new ObservationMethod.Known<>(new Verdicts(call.judged().getOrDefault("that", List.of())));
     }
 
     @Override
@@ -45,15 +44,13 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
                     "make the condition true, or change the assertion",
                     Change.Lifted.BY_RESULTS);
         }
-        List<Act> later =
-                with(state, Optional.empty())
-                        .map(j -> Act.quiet(Act.Kind.CHECK, j.text(), "known later"))
-                        .toList();
+        List<Act> later = with(state, Optional.empty())
+                .map(j -> Act.quiet(Act.Kind.CHECK, j.text(), "known later"))
+                .toList();
         return later.isEmpty() ? new Change.None<>() : new Change.Some<>(later, state, Set.of());
     }
 
-    private static java.util.stream.Stream<ModuleCall.Judged> with(
-            Verdicts state, Optional<Boolean> truth) {
+    private static java.util.stream.Stream<ModuleCall.Judged> with(Verdicts state, Optional<Boolean> truth) {
         return state.judged().stream().filter(j -> j.truth().equals(truth));
     }
 

@@ -8,85 +8,54 @@ import dev.rappel.engine.value.ValueType;
 public final class ControlSpecs {
     private ControlSpecs() {}
 
-    private static final DeclaredOutput MSG =
-            new DeclaredOutput("msg", ValueType.Simple.TEXT, "The message.");
+    private static final DeclaredOutput MSG = new DeclaredOutput("msg", ValueType.Simple.TEXT, "The message.");
 
     public static final ModuleSpec<AssertArguments> ASSERT =
-            ModuleSpec.of(
-                            "assert",
-                            AssertArguments.class,
-                            """
-                            Checks that conditions are true. A false condition fails the task and is reported \
-                            with the values of its variables. A plan is blocked by a condition that is already \
-                            known to be false.\
-                            """,
-                            """
-                            - name: There are enough hosts
-                              assert:
-                                that: size(groups['app']) >= 3
-                                fail_msg: this service needs three hosts
-                            """)
-                    .results(MSG);
+            ModuleSpec.of("assert", AssertArguments.class, """
+                Checks that conditions are true. A false condition fails the task and is reported \
+                with the values of its variables. A plan is blocked by a condition that is already \
+                known to be false.\
+                """, """
+                - name: There are enough hosts
+                  assert:
+                    that: size(groups['app']) >= 3
+                    fail_msg: this service needs three hosts
+                """).results(MSG);
 
-    public static final ModuleSpec<FailArguments> FAIL =
-            ModuleSpec.of(
-                            "fail",
-                            FailArguments.class,
-                            "Always fails the task; usually combined with `when`.",
-                            """
-                            - name: Refuse the old layout
-                              fail:
-                                msg: hosts with the old layout are not handled
-                              when: layout == 'old'
-                            """)
-                    .results(MSG);
+    public static final ModuleSpec<FailArguments> FAIL = ModuleSpec.of(
+                    "fail", FailArguments.class, "Always fails the task; usually combined with `when`.", """
+                    - name: Refuse the old layout
+                      fail:
+                        msg: hosts with the old layout are not handled
+                      when: layout == 'old'
+                    """)
+            .results(MSG);
 
-    public static final ModuleSpec<DebugArguments> DEBUG =
-            ModuleSpec.of(
-                            "debug",
-                            DebugArguments.class,
-                            "Prints a message or a value. Secrets stay masked.",
-                            """
-                            - debug:
-                                msg: "{{inventory_hostname}} gets {{version}}"
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "msg", ValueType.Simple.ANY, "The printed message or value."));
+    public static final ModuleSpec<DebugArguments> DEBUG = ModuleSpec.of(
+                    "debug", DebugArguments.class, "Prints a message or a value. Secrets stay masked.", """
+                    - debug:
+                        msg: "{{inventory_hostname}} gets {{version}}"
+                    """)
+            .results(new DeclaredOutput("msg", ValueType.Simple.ANY, "The printed message or value."));
 
     public static final ModuleSpec<SetFactArguments> SET_FACT =
-            ModuleSpec.of(
-                    "set_fact",
-                    SetFactArguments.class,
-                    """
-                    Sets host variables for subsequent tasks, in this run only. Each argument defines one \
-                    variable.\
-                    """,
-                    """
-                    - set_fact:
-                        data_dir: /srv/{{inventory_hostname}}
-                    """);
+            ModuleSpec.of("set_fact", SetFactArguments.class, """
+                Sets host variables for subsequent tasks, in this run only. Each argument defines one \
+                variable.\
+                """, """
+                - set_fact:
+                    data_dir: /srv/{{inventory_hostname}}
+                """);
 
-    public static final ModuleSpec<PauseArguments> PAUSE =
-            ModuleSpec.of(
-                            "pause",
-                            PauseArguments.class,
-                            """
-                            Pauses for a fixed time or until the operator answers a prompt. A prompt that is \
-                            the same for several hosts is shown once. To pause between the batches of a \
-                            rollout, use the strategy's `soak` and `confirm`.\
-                            """,
-                            """
-                            - pause:
-                                prompt: Has the load moved away?
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "user_input",
-                                    ValueType.Simple.TEXT,
-                                    "The text that the user entered."),
-                            new DeclaredOutput(
-                                    "seconds",
-                                    ValueType.Simple.DECIMAL,
-                                    "The length of the pause in seconds."));
+    public static final ModuleSpec<PauseArguments> PAUSE = ModuleSpec.of("pause", PauseArguments.class, """
+        Pauses for a fixed time or until the operator answers a prompt. A prompt that is \
+        the same for several hosts is shown once. To pause between the batches of a \
+        rollout, use the strategy's `soak` and `confirm`.\
+        """, """
+        - pause:
+            prompt: Has the load moved away?
+        """)
+            .results(
+                    new DeclaredOutput("user_input", ValueType.Simple.TEXT, "The text that the user entered."),
+                    new DeclaredOutput("seconds", ValueType.Simple.DECIMAL, "The length of the pause in seconds."));
 }

@@ -15,20 +15,19 @@ import java.util.Optional;
         required = true)
 public record DebugArguments(
         @Doc("The message or value to print.") @ExampleValue("now at {{version}}")
-                Optional<Value> msg,
+        Optional<Value> msg,
+
         @InterpretedAs(ArgumentTextKind.EXPRESSION)
-                @Doc("A variable or expression whose value is printed.")
-                @ExampleValue("size(groups['app'])")
-                Optional<String> var,
-        @Doc("The minimum number of `-v` flags at which the message is printed.")
-                @DefaultValue("0")
-                @ExampleValue("1")
-                int verbosity) {
+        @Doc("A variable or expression whose value is printed.")
+        @ExampleValue("size(groups['app'])")
+        Optional<String> var,
+
+        @Doc("The minimum number of `-v` flags at which the message is printed.") @DefaultValue("0") @ExampleValue("1")
+        int verbosity) {
 
     public DebugArguments {
         if (verbosity < 0) {
-            throw new IllegalArgumentException(
-                    "`verbosity` is a number of `-v` flags and must be 0 or more");
+            throw new IllegalArgumentException("`verbosity` is a number of `-v` flags and must be 0 or more");
         }
     }
 }

@@ -21,10 +21,9 @@ public final class DebugModule implements ReadOnlyModule<DebugArguments, DebugMo
 
     @Override
     public ObservationMethod<Showing> observe(ModuleCall<DebugArguments> call) {
-        Value value =
-                Optional.ofNullable(call.values().get("var"))
-                        .or(() -> call.args().msg())
-                        .orElse(new Value.Nothing());
+        Value value = Optional.ofNullable(call.values().get("var"))
+                .or(() -> call.args().msg())
+                .orElse(new Value.Nothing());
         return new ObservationMethod.Known<>(new Showing(value));
     }
 

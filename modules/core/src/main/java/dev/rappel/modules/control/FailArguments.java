@@ -8,7 +8,7 @@ import dev.rappel.engine.value.ExampleValue;
 /** Arguments of {@code fail}, named as in Ansible. */
 public record FailArguments(
         @FreeForm
-                @Doc("The failure message.")
-                @DefaultValue("failed as requested by the playbook")
-                @ExampleValue("this playbook is for version 3 only")
-                String msg) {}
+        @Doc("The failure message.")
+        @DefaultValue("failed as requested by the playbook")
+        @ExampleValue("this playbook is for version 3 only")
+        String msg) {}

@@ -9,12 +9,16 @@ import java.util.Optional;
 /** Arguments of {@code pause}. Names follow Ansible where the meaning is the same. */
 @MutuallyExclusive({"seconds", "minutes"})
 public record PauseArguments(
-        @Doc("The length of the pause in seconds.") @ExampleValue("30") Optional<Integer> seconds,
-        @Doc("The length of the pause in minutes.") @ExampleValue("5") Optional<Integer> minutes,
-        @Doc(
-                        "A prompt for the operator, who continues by pressing Enter. Without a duration, the task waits indefinitely and requires a terminal.")
-                @ExampleValue("Has the load moved away from {{inventory_hostname}}?")
-                Optional<String> prompt) {
+        @Doc("The length of the pause in seconds.") @ExampleValue("30")
+        Optional<Integer> seconds,
+
+        @Doc("The length of the pause in minutes.") @ExampleValue("5")
+        Optional<Integer> minutes,
+
+        @Doc("A prompt for the operator, who continues by pressing Enter. Without a duration, the task waits"
+                + " indefinitely and requires a terminal.")
+        @ExampleValue("Has the load moved away from {{inventory_hostname}}?")
+        Optional<String> prompt) {
 
     private static final Duration MAX_PAUSE = Duration.ofDays(7);
 

@@ -40,13 +40,12 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
         }
         PauseArguments args = call.args();
         String time = args.time().map(DurationText::print).orElse("");
-        Act act =
-                args.asks()
-                        ? Act.quiet(
-                                time.isEmpty() ? Act.Kind.ASK : Act.Kind.CHECK,
-                                "a person",
-                                "answers" + (time.isEmpty() ? "" : ", within " + time))
-                        : Act.quiet(Act.Kind.CHECK, time, "pause");
+        Act act = args.asks()
+                ? Act.quiet(
+                        time.isEmpty() ? Act.Kind.ASK : Act.Kind.CHECK,
+                        "a person",
+                        "answers" + (time.isEmpty() ? "" : ", within " + time))
+                : Act.quiet(Act.Kind.CHECK, time, "pause");
         return new Change.Some<>(
                 java.util.List.of(act),
                 new Waited(Optional.of(outcome("", Duration.ZERO))),
@@ -71,8 +70,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
      * Prompts the operator. Without a terminal, waits out the duration as if the prompt were
      * unanswered.
      */
-    private static String ask(HostAccess host, PauseArguments args)
-            throws Failure, InterruptedException {
+    private static String ask(HostAccess host, PauseArguments args) throws Failure, InterruptedException {
         try {
             return host.ask(args.prompt().orElse("Press Enter to continue"), args.time())
                     .orElse("");
@@ -88,8 +86,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     private static void sleep(HostAccess host, Duration time) throws InterruptedException {
         Duration left = time;
         while (left.isPositive()) {
-            host.reportProgress(
-                    "waiting (" + time.minus(left).toSeconds() + "/" + time.toSeconds() + "s)");
+            host.reportProgress("waiting (" + time.minus(left).toSeconds() + "/" + time.toSeconds() + "s)");
             Duration interval = left.compareTo(SECOND) < 0 ? left : SECOND;
             host.pause(interval);
             left = left.minus(interval);
@@ -97,7 +94,10 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     }
 
     private static Value.MapValue outcome(String typed, Duration took) {
-        return new ResultBuilder().put("user_input", typed).seconds("seconds", took).fields();
+        return new ResultBuilder()
+                .put("user_input", typed)
+                .seconds("seconds", took)
+                .fields();
     }
 
     @Override

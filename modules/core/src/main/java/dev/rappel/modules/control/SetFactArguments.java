@@ -8,7 +8,5 @@ import java.util.Map;
 
 /** Arguments of {@code set_fact}: arbitrary variable names and their values. */
 public record SetFactArguments(
-        @RemainingArguments
-                @DefaultValue("{}")
-                @Doc("The host variables to set for subsequent tasks.")
-                Map<String, Value> facts) {}
+        @RemainingArguments @DefaultValue("{}") @Doc("The host variables to set for subsequent tasks.")
+        Map<String, Value> facts) {}

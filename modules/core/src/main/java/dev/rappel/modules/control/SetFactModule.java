@@ -10,8 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /** Sets variables for subsequent tasks without touching the host. */
-public final class SetFactModule
-        implements ReadOnlyModule<SetFactArguments, SetFactModule.Variables> {
+public final class SetFactModule implements ReadOnlyModule<SetFactArguments, SetFactModule.Variables> {
     /** The variables and their values. Secret values remain marked as secret. */
     public record Variables(Value.MapValue values) {}
 

@@ -16,17 +16,18 @@ import java.util.Optional;
         required = true)
 public record CopyArguments(
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc("A local file; a relative path is resolved against the playbook's directory.")
-                @ExampleValue("files/app.conf")
-                Optional<String> src,
-        @Doc("The content itself, instead of a source file.")
-                @ExampleValue("\"port = {{port}}\\n\"")
-                Optional<String> content,
+        @Doc("A local file; a relative path is resolved against the playbook's directory.")
+        @ExampleValue("files/app.conf")
+        Optional<String> src,
+
+        @Doc("The content itself, instead of a source file.") @ExampleValue("\"port = {{port}}\\n\"")
+        Optional<String> content,
+
         @FlattenedRecord FileDestinationArguments at,
-        @Doc(
-                        "The absolute path of a source file on the host. Equivalent to Ansible's `src` with `remote_src: true`.")
-                @ExampleValue("/opt/app-7/bin/appd")
-                Optional<String> hostSrc) {
+
+        @Doc("The absolute path of a source file on the host. Equivalent to Ansible's `src` with `remote_src: true`.")
+        @ExampleValue("/opt/app-7/bin/appd")
+        Optional<String> hostSrc) {
 
     public CopyArguments {
         hostSrc.ifPresent(path -> HostPath.of("src", path));

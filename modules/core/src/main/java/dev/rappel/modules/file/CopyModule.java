@@ -49,20 +49,14 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
             return super.observe(call);
         }
         PathQuery there =
-                new PathQuery(
-                        source.get(),
-                        true,
-                        Optional.of(PathQuery.Wanted.anything(0)),
-                        FileOwnership.ANY,
-                        false);
+                new PathQuery(source.get(), true, Optional.of(PathQuery.Wanted.anything(0)), FileOwnership.ANY, false);
         PathQuery here = query(call);
-        return new ObservationMethod.Direct<>(host ->
-                here.read(host.run(here.script())).from(there.read(host.run(there.script()))));
+        return new ObservationMethod.Direct<>(
+                host -> here.read(host.run(here.script())).from(there.read(host.run(there.script()))));
     }
 
     @Override
-    public PathState predict(
-            PathState observed, ModuleCall<CopyArguments> call, List<Act> earlier) {
+    public PathState predict(PathState observed, ModuleCall<CopyArguments> call, List<Act> earlier) {
         PathState state = super.predict(observed, call, earlier);
         return observed.source()
                 .map(source -> PathPrediction.of(source, source(call).orElseThrow(), true, earlier))
@@ -72,13 +66,15 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
 
     @Override
     public Change<PathState> diff(PathState state, ModuleCall<CopyArguments> call) {
-        Optional<PathState> other =
-                state.source()
-                        .filter(source -> source.place().isPresent())
-                        .filter(source -> !(source.at() instanceof PathEntry.RegularFile));
+        Optional<PathState> other = state.source()
+                .filter(source -> source.place().isPresent())
+                .filter(source -> !(source.at() instanceof PathEntry.RegularFile));
         return other.isPresent()
                 ? new Change.Blocked<>(
-                        "%s is %s".formatted(call.args().hostSrc().get(), other.get().at().noun()),
+                        "%s is %s"
+                                .formatted(
+                                        call.args().hostSrc().get(),
+                                        other.get().at().noun()),
                         "correct `src`, which must be a file on the host, or create it in an earlier task",
                         Change.Lifted.BY_PROGRAMS)
                 : super.diff(state, call);
@@ -89,18 +85,14 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
         return placement(call, state.source());
     }
 
-    private static FilePlacement placement(
-            ModuleCall<CopyArguments> call, Optional<PathState> there) {
+    private static FilePlacement placement(ModuleCall<CopyArguments> call, Optional<PathState> there) {
         CopyArguments args = call.args();
         Optional<HostPath> source = source(call);
         if (source.isPresent()) {
-            String sha256 =
-                    there.filter(state -> state.place().isPresent())
-                            .flatMap(state ->
-                                    state.at() instanceof PathEntry.RegularFile plain
-                                            ? plain.sha256()
-                                            : Optional.empty())
-                            .orElse("");
+            String sha256 = there.filter(state -> state.place().isPresent())
+                    .flatMap(state ->
+                            state.at() instanceof PathEntry.RegularFile plain ? plain.sha256() : Optional.empty())
+                    .orElse("");
             return args.at().of(new HostContent(source.get(), args.at().path(), sha256));
         }
         FileContent file = call.contents().get("src");

@@ -10,29 +10,39 @@ import java.util.Optional;
 
 /** Arguments of {@code file}. Names follow Ansible where the meaning is the same. */
 public record FileArguments(
-        @Doc("The absolute path on the host.") @ExampleValue("/srv/app/data") String path,
-        @Doc(
-                        "The desired state. If omitted, the existing path keeps its type; with `recurse` the default is `directory`.")
-                @ExampleValue("directory")
-                Optional<State> state,
-        @Doc("The target of the link; only with `state: link`.")
-                @ExampleValue("/srv/app/releases/7")
-                Optional<String> src,
+        @Doc("The absolute path on the host.") @ExampleValue("/srv/app/data")
+        String path,
+
+        @Doc("The desired state. If omitted, the existing path keeps its type; with `recurse` the default is"
+                + " `directory`.")
+        @ExampleValue("directory")
+        Optional<State> state,
+
+        @Doc("The target of the link; only with `state: link`.") @ExampleValue("/srv/app/releases/7")
+        Optional<String> src,
+
         @Doc("The owner.") @ExampleValue("app") Optional<String> owner,
         @Doc("The group.") @ExampleValue("app") Optional<String> group,
-        @Doc("The permission bits.") @ExampleValue("\"0750\"") Optional<FileMode> mode,
-        @Doc("Whether to apply owner, group and mode to the directory's contents recursively.")
-                @DefaultValue("false")
-                boolean recurse,
-        @Doc("Whether a link may replace an existing file.") @DefaultValue("false") boolean force,
-        @Doc(
-                        "Whether to follow a symbolic link at the path and set the permissions of its target. Links are never followed with `state: link` or `state: absent`.")
-                @DefaultValue("true")
-                boolean follow,
+
+        @Doc("The permission bits.") @ExampleValue("\"0750\"")
+        Optional<FileMode> mode,
+
+        @Doc("Whether to apply owner, group and mode to the directory's contents recursively.") @DefaultValue("false")
+        boolean recurse,
+
+        @Doc("Whether a link may replace an existing file.") @DefaultValue("false")
+        boolean force,
+
+        @Doc("Whether to follow a symbolic link at the path and set the permissions of its target. Links are never"
+                + " followed with `state: link` or `state: absent`.")
+        @DefaultValue("true")
+        boolean follow,
+
         @Doc("With `state: touch`, preserves the modification time.") @ExampleValue("preserve")
-                Optional<Time> modificationTime,
+        Optional<Time> modificationTime,
+
         @Doc("With `state: touch`, preserves the access time.") @ExampleValue("preserve")
-                Optional<Time> accessTime) {
+        Optional<Time> accessTime) {
 
     public FileArguments {
         State kind = kind(state, recurse);
@@ -49,7 +59,8 @@ public record FileArguments(
         }
         if (kind == State.TOUCH && (modificationTime.isEmpty() || accessTime.isEmpty())) {
             throw new IllegalArgumentException(
-                    "`state: touch` alone would change the file on every run: add `modification_time: preserve` and `access_time: preserve` to create it only if it is missing");
+                    "`state: touch` alone would change the file on every run: add `modification_time: preserve` and"
+                            + " `access_time: preserve` to create it only if it is missing");
         }
         if (recurse && kind != State.DIRECTORY) {
             throw new IllegalArgumentException("`recurse` is only valid with `state: directory`");
@@ -58,19 +69,16 @@ public record FileArguments(
             throw new IllegalArgumentException("`recurse` needs `owner`, `group` or `mode`");
         }
         if (recurse && where.depth() <= 1) {
-            throw new IllegalArgumentException(
-                    "`recurse` on " + where.text() + " would damage the host");
+            throw new IllegalArgumentException("`recurse` on " + where.text() + " would damage the host");
         }
         if (kind == State.LINK && mode.isPresent()) {
             throw new IllegalArgumentException("a link has no `mode` of its own");
         }
         if (kind == State.ABSENT && where.depth() <= 1) {
-            throw new IllegalArgumentException(
-                    where.text() + " cannot be removed; specify a path below it");
+            throw new IllegalArgumentException(where.text() + " cannot be removed; specify a path below it");
         }
         if (kind == State.ABSENT && (owner.isPresent() || group.isPresent() || mode.isPresent())) {
-            throw new IllegalArgumentException(
-                    "`owner`, `group` and `mode` cannot be combined with `state: absent`");
+            throw new IllegalArgumentException("`owner`, `group` and `mode` cannot be combined with `state: absent`");
         }
     }
 

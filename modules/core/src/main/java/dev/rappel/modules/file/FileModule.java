@@ -37,13 +37,12 @@ public final class FileModule implements Module<FileArguments, PathState> {
     @Override
     public ObservationMethod<PathState> observe(ModuleCall<FileArguments> call) {
         FileArguments args = call.args();
-        PathQuery query =
-                new PathQuery(
-                        path(call),
-                        follows(args),
-                        Optional.empty(),
-                        args.rights(),
-                        args.recurse() || args.kind() == FileArguments.State.ABSENT);
+        PathQuery query = new PathQuery(
+                path(call),
+                follows(args),
+                Optional.empty(),
+                args.rights(),
+                args.recurse() || args.kind() == FileArguments.State.ABSENT);
         return new ObservationMethod.Scripted<>(query.script(), query::read);
     }
 
@@ -56,11 +55,12 @@ public final class FileModule implements Module<FileArguments, PathState> {
     }
 
     @Override
-    public PathState predict(
-            PathState observed, ModuleCall<FileArguments> call, List<Act> earlier) {
+    public PathState predict(PathState observed, ModuleCall<FileArguments> call, List<Act> earlier) {
         PathState state = PathPrediction.of(observed, path(call), follows(call.args()), earlier);
         return call.args().recurse()
-                        && state.place().filter(p -> PathPrediction.mayFill(p, earlier)).isPresent()
+                        && state.place()
+                                .filter(p -> PathPrediction.mayFill(p, earlier))
+                                .isPresent()
                 ? state.filledLater()
                 : state;
     }
@@ -71,8 +71,7 @@ public final class FileModule implements Module<FileArguments, PathState> {
     }
 
     @Override
-    public Undo undo(
-            PathState before, ModuleCall<FileArguments> call, Change.Some<PathState> change) {
+    public Undo undo(PathState before, ModuleCall<FileArguments> call, Change.Some<PathState> change) {
         return change(call).undo(before);
     }
 
@@ -89,13 +88,11 @@ public final class FileModule implements Module<FileArguments, PathState> {
                             case PathEntry.Link _ -> "link";
                             case PathEntry.RegularFile _, PathEntry.Other _ -> "file";
                         }));
-        state.at()
-                .permissions()
-                .ifPresent(owned -> {
-                    fields.put("owner", new Value.Text(owned.user()));
-                    fields.put("group", new Value.Text(owned.group()));
-                    fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
-                });
+        state.at().permissions().ifPresent(owned -> {
+            fields.put("owner", new Value.Text(owned.user()));
+            fields.put("group", new Value.Text(owned.group()));
+            fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
+        });
         return new Value.MapValue(fields);
     }
 }

@@ -11,14 +11,10 @@ public final class FileSpecs {
     private static final DeclaredOutput DEST =
             new DeclaredOutput("dest", ValueType.Simple.TEXT, "The path on the host.");
     private static final DeclaredOutput SHA256 =
-            new DeclaredOutput(
-                    "sha256", ValueType.Simple.TEXT, "The SHA-256 of the content, in hexadecimal.");
-    private static final DeclaredOutput SIZE =
-            new DeclaredOutput("size", ValueType.Simple.INT, "The size in bytes.");
-    private static final DeclaredOutput OWNER =
-            new DeclaredOutput("owner", ValueType.Simple.TEXT, "The owner's name.");
-    private static final DeclaredOutput GROUP =
-            new DeclaredOutput("group", ValueType.Simple.TEXT, "The group's name.");
+            new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the content, in hexadecimal.");
+    private static final DeclaredOutput SIZE = new DeclaredOutput("size", ValueType.Simple.INT, "The size in bytes.");
+    private static final DeclaredOutput OWNER = new DeclaredOutput("owner", ValueType.Simple.TEXT, "The owner's name.");
+    private static final DeclaredOutput GROUP = new DeclaredOutput("group", ValueType.Simple.TEXT, "The group's name.");
     private static final DeclaredOutput MODE =
             new DeclaredOutput("mode", ValueType.Simple.TEXT, "The permission bits, in octal.");
 
@@ -26,68 +22,49 @@ public final class FileSpecs {
     public static final DeclaredOutput[] PLACED = {DEST, SHA256, SIZE, OWNER, GROUP, MODE};
 
     public static final ModuleSpec<CopyArguments> COPY =
-            ModuleSpec.of(
-                            "copy",
-                            CopyArguments.class,
-                            """
-                            Copies content to a file on the host. The file is compared by hash, uploaded only \
-                            if it differs, and replaced atomically. The previous file is kept until the run \
-                            ends, so the change can be rolled back.\
-                            """,
-                            """
-                            - name: Install the new binary
-                              copy:
-                                src: files/appd
-                                dest: /usr/local/bin/appd
-                                mode: "0755"
-                              become: true
-                            """)
-                    .results(PLACED);
+            ModuleSpec.of("copy", CopyArguments.class, """
+                Copies content to a file on the host. The file is compared by hash, uploaded only \
+                if it differs, and replaced atomically. The previous file is kept until the run \
+                ends, so the change can be rolled back.\
+                """, """
+                - name: Install the new binary
+                  copy:
+                    src: files/appd
+                    dest: /usr/local/bin/appd
+                    mode: "0755"
+                  become: true
+                """).results(PLACED);
 
     public static final ModuleSpec<TemplateArguments> TEMPLATE =
-            ModuleSpec.of(
-                            "template",
-                            TemplateArguments.class,
-                            """
-                            Renders a Mustache template for the host and writes it to a file. Undefined \
-                            variables in the template are reported when the playbook is loaded.\
-                            """,
-                            """
-                            - name: Configuration
-                              template:
-                                src: templates/app.conf.mustache
-                                dest: /etc/app/app.conf
-                                mode: "0640"
-                              become: true
-                            """)
-                    .results(PLACED);
+            ModuleSpec.of("template", TemplateArguments.class, """
+                Renders a Mustache template for the host and writes it to a file. Undefined \
+                variables in the template are reported when the playbook is loaded.\
+                """, """
+                - name: Configuration
+                  template:
+                    src: templates/app.conf.mustache
+                    dest: /etc/app/app.conf
+                    mode: "0640"
+                  become: true
+                """).results(PLACED);
 
-    public static final ModuleSpec<FileArguments> FILE =
-            ModuleSpec.of(
-                            "file",
-                            FileArguments.class,
-                            """
-                            Creates or removes a file, directory or link, and sets its permissions. Missing \
-                            parents of a directory are created with the same permissions. Use `copy` or \
-                            `template` to manage a file's content.\
-                            """,
-                            """
-                            - name: Create the data directory
-                              file:
-                                path: /srv/app/data
-                                state: directory
-                                owner: app
-                                mode: "0750"
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "path", ValueType.Simple.TEXT, "The path on the host."),
-                            new DeclaredOutput(
-                                    "state",
-                                    ValueType.Simple.TEXT,
-                                    "The resulting state of the path."),
-                            OWNER,
-                            GROUP,
-                            MODE);
+    public static final ModuleSpec<FileArguments> FILE = ModuleSpec.of("file", FileArguments.class, """
+        Creates or removes a file, directory or link, and sets its permissions. Missing \
+        parents of a directory are created with the same permissions. Use `copy` or \
+        `template` to manage a file's content.\
+        """, """
+        - name: Create the data directory
+          file:
+            path: /srv/app/data
+            state: directory
+            owner: app
+            mode: "0750"
+          become: true
+        """)
+            .results(
+                    new DeclaredOutput("path", ValueType.Simple.TEXT, "The path on the host."),
+                    new DeclaredOutput("state", ValueType.Simple.TEXT, "The resulting state of the path."),
+                    OWNER,
+                    GROUP,
+                    MODE);
 }

@@ -40,8 +40,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         return switch (args.kind()) {
             case FILE -> file(state);
-            case TOUCH ->
-                    state.at() instanceof PathEntry.Absent ? empty().diff(state) : file(state);
+            case TOUCH -> state.at() instanceof PathEntry.Absent ? empty().diff(state) : file(state);
             case DIRECTORY -> directory(state);
             case LINK -> link(state, args.src().orElse(""));
             case ABSENT -> throw new IllegalStateException("handled above");
@@ -58,17 +57,13 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (!state.within().isEmpty()) {
             return new Change.Blocked<>(
                     "`%s` may not remove the contents of %s"
-                            .formatted(state.me().user(), state.within().getFirst().path()),
+                            .formatted(
+                                    state.me().user(), state.within().getFirst().path()),
                     "add `become: true` to the task");
         }
-        Act act =
-                Act.quiet(
-                                Act.Kind.REMOVE,
-                                path.text(),
-                                state.at().noun(),
-                                PathChangeSteps.aside(path))
-                        .having(List.of(new FileEffect.Removed(path)))
-                        .detailing(Map.of("before", summary(state.at())));
+        Act act = Act.quiet(Act.Kind.REMOVE, path.text(), state.at().noun(), PathChangeSteps.aside(path))
+                .having(List.of(new FileEffect.Removed(path)))
+                .detailing(Map.of("before", summary(state.at())));
         return some(act, state.at(new PathEntry.Absent()));
     }
 
@@ -96,27 +91,22 @@ record PathChangePlanner(HostPath path, FileArguments args) {
 
     /** The empty file that {@code state: touch} creates. */
     private FilePlacement empty() {
-        return new FilePlacement(
-                path,
-                UploadedContent.of(new Value.Text("")),
-                args.rights(),
-                Optional.empty(),
-                false);
+        return new FilePlacement(path, UploadedContent.of(new Value.Text("")), args.rights(), Optional.empty(), false);
     }
 
     private Change<PathState> file(PathState state) {
         return switch (state.at()) {
             case PathEntry.Absent _ ->
-                    new Change.Blocked<>(
-                            "there is no file " + path.text(),
-                            "create it with `copy` or `template`; `file` only sets its permissions",
-                            Change.Lifted.BY_PROGRAMS);
+                new Change.Blocked<>(
+                        "there is no file " + path.text(),
+                        "create it with `copy` or `template`; `file` only sets its permissions",
+                        Change.Lifted.BY_PROGRAMS);
             case PathEntry.Directory folder when allowsDirectory() -> rights(state, folder.owned());
             case PathEntry.Directory _, PathEntry.Link _ ->
-                    new Change.Blocked<>(
-                            path.text() + " is " + state.at().noun(),
-                            "use `state: directory` or `state: link`",
-                            Change.Lifted.BY_PROGRAMS);
+                new Change.Blocked<>(
+                        path.text() + " is " + state.at().noun(),
+                        "use `state: directory` or `state: link`",
+                        Change.Lifted.BY_PROGRAMS);
             case PathEntry.RegularFile plain -> rights(state, plain.owned());
             case PathEntry.Other other -> rights(state, other.owned());
         };
@@ -140,13 +130,12 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                     yield FileOwnership.unwritable(path, state).blocked();
                 }
                 PathEntry.Owned owned = args.rights().fresh(state, DEFAULT_MODE);
-                Act act =
-                        Act.quiet(
-                                        Act.Kind.CREATE,
-                                        path.text(),
-                                        "new directory, " + FileOwnership.describe(owned),
-                                        PathChangeSteps.directory(path, owned))
-                                .having(List.of(new FileEffect.DirectoryCreated(path, owned)));
+                Act act = Act.quiet(
+                                Act.Kind.CREATE,
+                                path.text(),
+                                "new directory, " + FileOwnership.describe(owned),
+                                PathChangeSteps.directory(path, owned))
+                        .having(List.of(new FileEffect.DirectoryCreated(path, owned)));
                 yield some(act, state.at(new PathEntry.Directory(owned)));
             }
             case PathEntry.Directory folder -> rights(state, folder.owned());
@@ -156,14 +145,12 @@ record PathChangePlanner(HostPath path, FileArguments args) {
 
     private Change<PathState> link(PathState state, String target) {
         PathEntry.Owned owned = args.rights().fresh(state, 0777);
-        String description =
-                switch (state.at()) {
-                    case PathEntry.Absent _ -> "link → " + target;
-                    case PathEntry.Link(var _, String now) ->
-                            now.equals(target) ? "" : "link " + now + " → " + target;
-                    case PathEntry.RegularFile _ when args.force() -> "a file → a link to " + target;
-                    case PathEntry.RegularFile _, PathEntry.Directory _, PathEntry.Other _ -> "no";
-                };
+        String description = switch (state.at()) {
+            case PathEntry.Absent _ -> "link → " + target;
+            case PathEntry.Link(var _, String now) -> now.equals(target) ? "" : "link " + now + " → " + target;
+            case PathEntry.RegularFile _ when args.force() -> "a file → a link to " + target;
+            case PathEntry.RegularFile _, PathEntry.Directory _, PathEntry.Other _ -> "no";
+        };
         if (description.equals("no")) {
             return state.at() instanceof PathEntry.RegularFile
                     ? new Change.Blocked<>(
@@ -180,9 +167,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (!description.isEmpty()) {
             if (!state.hasParentDirectory()) {
                 return new Change.Blocked<>(
-                        "there is no directory " + path.parent().text(),
-                        "create it first",
-                        Change.Lifted.BY_PROGRAMS);
+                        "there is no directory " + path.parent().text(), "create it first", Change.Lifted.BY_PROGRAMS);
             }
             if (!state.mayReplace()) {
                 return FileOwnership.unwritable(path, state).blocked();
@@ -192,9 +177,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         // A recreated link belongs to the task's user; its mode is irrelevant.
         PathEntry.Owned now =
-                state.at() instanceof PathEntry.Link link && description.isEmpty()
-                        ? link.owned()
-                        : state.own(0777);
+                state.at() instanceof PathEntry.Link link && description.isEmpty() ? link.owned() : state.own(0777);
         PathEntry.Owned then =
                 description.isEmpty() ? args.rights().on(now, state).mode(now.mode()) : owned;
         boolean chown = now.uid() != then.uid() || now.gid() != then.gid();
@@ -205,8 +188,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         // Whether a new link inherits a setgid directory's group depends on where it is staged.
         if (chown || (!description.isEmpty() && state.above().inheritedGroup().isPresent())) {
-            Optional<FileOwnership.Obstacle> forbidden =
-                    FileOwnership.forbidden(path, now, then, state);
+            Optional<FileOwnership.Obstacle> forbidden = FileOwnership.forbidden(path, now, then, state);
             if (forbidden.isPresent()) {
                 return forbidden.get().blocked();
             }
@@ -217,37 +199,26 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         Act.Kind kind = state.at() instanceof PathEntry.Absent ? Act.Kind.CREATE : Act.Kind.CHANGE;
         return some(
-                Act.quiet(
-                                kind,
-                                path.text(),
-                                String.join(", ", descriptions),
-                                steps.toArray(Step[]::new))
-                        .having(
-                                description.isEmpty()
-                                        ? List.of()
-                                        : List.of(new PlannedLink(path.text(), target)))
-                        .detailing(
-                                Map.of(
-                                        "before",
-                                        summary(state.at()),
-                                        "target",
-                                        target,
-                                        "permissions",
-                                        FileOwnership.summary(then))),
+                Act.quiet(kind, path.text(), String.join(", ", descriptions), steps.toArray(Step[]::new))
+                        .having(description.isEmpty() ? List.of() : List.of(new PlannedLink(path.text(), target)))
+                        .detailing(Map.of(
+                                "before",
+                                summary(state.at()),
+                                "target",
+                                target,
+                                "permissions",
+                                FileOwnership.summary(then))),
                 state.at(new PathEntry.Link(then, target)));
     }
 
     private Change<PathState> rights(PathState state, PathEntry.Owned now) {
         if (state.withinLater()) {
             return new Change.Blocked<>(
-                    "earlier tasks may add files to " + path.text(),
-                    "run those first",
-                    Change.Lifted.BY_ACTS);
+                    "earlier tasks may add files to " + path.text(), "run those first", Change.Lifted.BY_ACTS);
         }
         PathEntry.Owned then = args.rights().on(now, state);
         List<String> descriptions = FileOwnership.differences(now, then);
-        Optional<FileOwnership.Obstacle> forbidden =
-                FileOwnership.forbidden(path, now, then, state);
+        Optional<FileOwnership.Obstacle> forbidden = FileOwnership.forbidden(path, now, then, state);
         if (forbidden.isPresent()) {
             return forbidden.get().blocked();
         }
@@ -260,15 +231,9 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (!state.within().isEmpty()) {
             int count = state.within().size();
             descriptions.add(
-                    (state.withinCut() ? "more than " : "")
-                            + count
-                            + (count == 1 ? " entry" : " entries")
-                            + " in it");
-            steps.add(
-                    PathChangeSteps.within(
-                            path,
-                            args.mode().map(m -> PathChangeSteps.octal(m.bits())).orElse(""),
-                            owner(state)));
+                    (state.withinCut() ? "more than " : "") + count + (count == 1 ? " entry" : " entries") + " in it");
+            steps.add(PathChangeSteps.within(
+                    path, args.mode().map(m -> PathChangeSteps.octal(m.bits())).orElse(""), owner(state)));
             effects.add(new FileEffect.PermissionsSetRecursively(path, owner(state)));
         }
         if (steps.isEmpty()) {
@@ -281,14 +246,13 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                 String.join(", ", descriptions) + describeLinkTarget(state),
                                 steps.toArray(Step[]::new))
                         .having(effects)
-                        .detailing(
-                                Map.of(
-                                        "permissions_before",
-                                        FileOwnership.summary(now),
-                                        "permissions",
-                                        FileOwnership.summary(then),
-                                        "recursive",
-                                        Boolean.toString(!state.within().isEmpty()))),
+                        .detailing(Map.of(
+                                "permissions_before",
+                                FileOwnership.summary(now),
+                                "permissions",
+                                FileOwnership.summary(then),
+                                "recursive",
+                                Boolean.toString(!state.within().isEmpty()))),
                 state.at(state.at().with(then)).settled());
     }
 
@@ -311,12 +275,11 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         boolean more = before.withinCut() || before.within().size() > MAX_RECORDED_ENTRIES;
         if (args.kind() != FileArguments.State.ABSENT && more) {
-            return new Undo.Impossible(
-                    "the permissions of more than "
-                            + MAX_RECORDED_ENTRIES
-                            + " entries in "
-                            + path.text()
-                            + " are not recorded for rollback");
+            return new Undo.Impossible("the permissions of more than "
+                    + MAX_RECORDED_ENTRIES
+                    + " entries in "
+                    + path.text()
+                    + " are not recorded for rollback");
         }
         return new Undo.Steps(
                 rollbackSteps(before),
@@ -337,9 +300,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                     PathChangeSteps.run(PathChangeSteps.LINK_OWNER, path.text(), owned.ids()));
         }
         Step gone = PathChangeSteps.run(PathChangeSteps.REMOVE_LINK, path.text(), written);
-        return isReplacedByLink(before)
-                ? List.of(gone, PathChangeSteps.asideBack(path))
-                : List.of(gone);
+        return isReplacedByLink(before) ? List.of(gone, PathChangeSteps.asideBack(path)) : List.of(gone);
     }
 
     private List<Step> rollbackSteps(PathState before) {
@@ -348,16 +309,11 @@ record PathChangePlanner(HostPath path, FileArguments args) {
             case LINK -> linkBack(before, args.src().orElse(""));
             case FILE, TOUCH, DIRECTORY -> {
                 if (before.at() instanceof PathEntry.Absent) {
-                    yield List.of(
-                            PathChangeSteps.run(
-                                    PathChangeSteps.REMOVE_DIRECTORIES,
-                                    before
-                                            .place()
-                                            .orElse(path)
-                                            .missing(before.above().path())
-                                            .stream()
-                                            .map(HostPath::text)
-                                            .toArray(String[]::new)));
+                    yield List.of(PathChangeSteps.run(
+                            PathChangeSteps.REMOVE_DIRECTORIES,
+                            before.place().orElse(path).missing(before.above().path()).stream()
+                                    .map(HostPath::text)
+                                    .toArray(String[]::new)));
                 }
                 List<Step> steps = new ArrayList<>();
                 if (!before.within().isEmpty()) {

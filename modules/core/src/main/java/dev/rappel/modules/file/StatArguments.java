@@ -7,13 +7,16 @@ import dev.rappel.modules.file.path.HostPath;
 
 /** Arguments of {@code stat}. Names follow Ansible where the meaning is the same. */
 public record StatArguments(
-        @Doc("The absolute path on the host.") @ExampleValue("/srv/app/data") String path,
+        @Doc("The absolute path on the host.") @ExampleValue("/srv/app/data")
+        String path,
+
         @Doc("Whether to follow a symbolic link. Otherwise the result describes the link itself.")
-                @DefaultValue("false")
-                boolean follow,
-        @Doc("Whether to compute the file's checksum, which is slow for large files.")
-                @DefaultValue("true")
-                boolean getChecksum,
+        @DefaultValue("false")
+        boolean follow,
+
+        @Doc("Whether to compute the file's checksum, which is slow for large files.") @DefaultValue("true")
+        boolean getChecksum,
+
         @Doc("The hash algorithm.") @DefaultValue("sha256") Algorithm checksumAlgorithm) {
 
     public StatArguments {

@@ -35,21 +35,10 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     private static final SequencedMap<String, ValueType> FIELDS = new LinkedHashMap<>();
 
     static {
-        for (String name :
-                List.of(
-                        "exists", "isreg", "isdir", "islnk", "isblk", "ischr", "isfifo",
-                        "issock")) {
+        for (String name : List.of("exists", "isreg", "isdir", "islnk", "isblk", "ischr", "isfifo", "issock")) {
             FIELDS.put(name, ValueType.Simple.BOOL);
         }
-        for (String name :
-                List.of(
-                        "path",
-                        "mode",
-                        "pw_name",
-                        "gr_name",
-                        "checksum",
-                        "lnk_target",
-                        "lnk_source")) {
+        for (String name : List.of("path", "mode", "pw_name", "gr_name", "checksum", "lnk_target", "lnk_source")) {
             FIELDS.put(name, ValueType.Simple.TEXT);
         }
         for (String name : List.of("size", "uid", "gid", "mtime")) {
@@ -60,29 +49,24 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
         }
     }
 
-    public static final ModuleSpec<StatArguments> SPEC =
-            ModuleSpec.of(
-                            "stat",
-                            StatArguments.class,
-                            """
-                            Reports the attributes of a path on the host, for the conditions of later tasks. \
-                            It changes nothing. For a missing path, `stat.exists` is false and the only other \
-                            field is `path`, so guard the others with `stat.exists &&`.\
-                            """,
-                            """
-                            - stat: {path: /srv/app/data}
-                              register: data
-                            - name: Initialize the data directory
-                              command: /usr/bin/appctl init
-                              when: "!data.stat.exists"
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "stat",
-                                    new ValueType.MapType(FIELDS, false),
-                                    "The path's attributes, named as in Ansible: `"
-                                            + String.join("`, `", FIELDS.keySet())
-                                            + "`. `checksum` is a SHA-256 unless `checksum_algorithm` is set, and `mtime` is in seconds since the epoch."));
+    public static final ModuleSpec<StatArguments> SPEC = ModuleSpec.of("stat", StatArguments.class, """
+        Reports the attributes of a path on the host, for the conditions of later tasks. \
+        It changes nothing. For a missing path, `stat.exists` is false and the only other \
+        field is `path`, so guard the others with `stat.exists &&`.\
+        """, """
+        - stat: {path: /srv/app/data}
+          register: data
+        - name: Initialize the data directory
+          command: /usr/bin/appctl init
+          when: "!data.stat.exists"
+        """)
+            .results(new DeclaredOutput(
+                    "stat",
+                    new ValueType.MapType(FIELDS, false),
+                    "The path's attributes, named as in Ansible: `"
+                            + String.join("`, `", FIELDS.keySet())
+                            + "`. `checksum` is a SHA-256 unless `checksum_algorithm` is set, and `mtime` is"
+                            + " in seconds since the epoch."));
 
     private static final String SOURCE = "source=";
     private static final String SUM = "sum=";
@@ -92,16 +76,15 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
      * special file, the resolved target of a link, and the hash computed by the command $11, if
      * given.
      */
-    private static final String MORE =
-            """
-            shift 10
-            if s=$(stat $look -c %Y -- "$p" 2>/dev/null); then
-              for t in r w x b c p S; do [ ! "-$t" "$p" ] || s="$s $t"; done
-              if [ -z "$look" ] && [ -L "$p" ]; then s="$s source=$(readlink -nm -- "$p" | b64)"
-              elif [ -n "$1" ] && [ -f "$p" ] && h=$("$1" 2>/dev/null <"$p"); then s="$s sum=${h%% *}"; fi
-              echo "more $s"
-            fi
-            """;
+    private static final String MORE = """
+        shift 10
+        if s=$(stat $look -c %Y -- "$p" 2>/dev/null); then
+          for t in r w x b c p S; do [ ! "-$t" "$p" ] || s="$s $t"; done
+          if [ -z "$look" ] && [ -L "$p" ]; then s="$s source=$(readlink -nm -- "$p" | b64)"
+          elif [ -n "$1" ] && [ -f "$p" ] && h=$("$1" 2>/dev/null <"$p"); then s="$s sum=${h%% *}"; fi
+          echo "more $s"
+        fi
+        """;
 
     /**
      * The state of a path.
@@ -128,42 +111,35 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     public ObservationMethod<State> observe(ModuleCall<StatArguments> call) {
         StatArguments args = call.args();
         boolean isSha256 = args.checksumAlgorithm() == StatArguments.Algorithm.SHA256;
-        PathQuery query =
-                new PathQuery(
-                        HostPath.of("path", args.path()),
-                        args.follow(),
-                        args.getChecksum() && isSha256
-                                ? Optional.of(PathQuery.Wanted.readable())
-                                : Optional.empty(),
-                        FileOwnership.ANY,
-                        false);
+        PathQuery query = new PathQuery(
+                HostPath.of("path", args.path()),
+                args.follow(),
+                args.getChecksum() && isSha256 ? Optional.of(PathQuery.Wanted.readable()) : Optional.empty(),
+                FileOwnership.ANY,
+                false);
         Script script = query.script();
         List<Value> parameters = new ArrayList<>(script.parameters());
-        parameters.add(
-                new Value.Text(
-                        args.getChecksum() && !isSha256
-                                ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum"
-                                : ""));
+        parameters.add(new Value.Text(
+                args.getChecksum() && !isSha256
+                        ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum"
+                        : ""));
         return new ObservationMethod.Scripted<>(
-                new Script(
-                        script.text() + MORE, parameters, script.environment(), script.deadline()),
-                reply ->
-                        new State(
-                                query.read(reply),
-                                reply.out()
-                                        .lines()
-                                        .filter(line -> line.startsWith("more "))
-                                        .flatMap(line -> List.of(line.split(" ")).stream().skip(1))
-                                        .toList(),
-                                true));
+                new Script(script.text() + MORE, parameters, script.environment(), script.deadline()),
+                reply -> new State(
+                        query.read(reply),
+                        reply.out()
+                                .lines()
+                                .filter(line -> line.startsWith("more "))
+                                .flatMap(line ->
+                                        List.of(line.split(" ")).stream().skip(1))
+                                .toList(),
+                        true));
     }
 
     @Override
     public State predict(State observed, ModuleCall<StatArguments> call, List<Act> earlier) {
         StatArguments args = call.args();
-        PathState then =
-                PathPrediction.of(
-                        observed.path(), HostPath.of("path", args.path()), args.follow(), earlier);
+        PathState then = PathPrediction.of(observed.path(), HostPath.of("path", args.path()), args.follow(), earlier);
         return new State(
                 observed.path(),
                 observed.more(),
@@ -177,9 +153,8 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
         return act.kind().changes()
                 && act.effects().isEmpty()
                 && act.steps().stream()
-                        .noneMatch(step ->
-                                step instanceof Step.Put(Upload file)
-                                        && file.target().equals(act.subject()));
+                        .noneMatch(step -> step instanceof Step.Put(Upload file)
+                                && file.target().equals(act.subject()));
     }
 
     @Override
@@ -187,36 +162,32 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
         return state.settled()
                 ? new Change.None<>()
                 : new Change.Blocked<>(
-                        "earlier tasks may change " + call.args().path(),
-                        "run those first",
-                        Change.Lifted.BY_ACTS);
+                        "earlier tasks may change " + call.args().path(), "run those first", Change.Lifted.BY_ACTS);
     }
 
     @Override
     public Value.MapValue result(State state, ModuleCall<StatArguments> call) {
         PathEntry at = state.path().at();
-        ResultBuilder stat =
-                new ResultBuilder()
-                        .put("exists", !(at instanceof PathEntry.Absent))
-                        .put("path", call.args().path());
+        ResultBuilder stat = new ResultBuilder()
+                .put("exists", !(at instanceof PathEntry.Absent))
+                .put("path", call.args().path());
         at.permissions()
-                .ifPresent(owned ->
-                        stat.put("isreg", at instanceof PathEntry.RegularFile)
-                                .put("isdir", at instanceof PathEntry.Directory)
-                                .put("islnk", at instanceof PathEntry.Link)
-                                .put("isblk", isOther(state, "b"))
-                                .put("ischr", isOther(state, "c"))
-                                .put("isfifo", isOther(state, "p"))
-                                .put("issock", isOther(state, "S"))
-                                .put("mode", PathChangeSteps.octal(owned).substring(1))
-                                .put("uid", owned.uid())
-                                .put("gid", owned.gid())
-                                .put("pw_name", owned.user())
-                                .put("gr_name", owned.group())
-                                .put("mtime", Long.parseLong(state.more().getFirst()))
-                                .put("readable", state.more().contains("r"))
-                                .put("writeable", state.more().contains("w"))
-                                .put("executable", state.more().contains("x")));
+                .ifPresent(owned -> stat.put("isreg", at instanceof PathEntry.RegularFile)
+                        .put("isdir", at instanceof PathEntry.Directory)
+                        .put("islnk", at instanceof PathEntry.Link)
+                        .put("isblk", isOther(state, "b"))
+                        .put("ischr", isOther(state, "c"))
+                        .put("isfifo", isOther(state, "p"))
+                        .put("issock", isOther(state, "S"))
+                        .put("mode", PathChangeSteps.octal(owned).substring(1))
+                        .put("uid", owned.uid())
+                        .put("gid", owned.gid())
+                        .put("pw_name", owned.user())
+                        .put("gr_name", owned.group())
+                        .put("mtime", Long.parseLong(state.more().getFirst()))
+                        .put("readable", state.more().contains("r"))
+                        .put("writeable", state.more().contains("w"))
+                        .put("executable", state.more().contains("x")));
         if (at instanceof PathEntry.RegularFile plain) {
             stat.put("size", plain.size());
             plain.sha256().or(() -> state.word(SUM)).ifPresent(hash -> stat.put("checksum", hash));
@@ -225,8 +196,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
             stat.put("lnk_target", target);
             state.word(SOURCE)
                     .map(Base64.getDecoder()::decode)
-                    .ifPresent(path ->
-                            stat.put("lnk_source", new String(path, StandardCharsets.UTF_8)));
+                    .ifPresent(path -> stat.put("lnk_source", new String(path, StandardCharsets.UTF_8)));
         }
         return new ResultBuilder().put("stat", stat.fields()).fields();
     }

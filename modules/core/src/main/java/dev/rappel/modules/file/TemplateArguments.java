@@ -11,10 +11,11 @@ import java.util.Optional;
 /** Arguments of {@code template}. Names follow Ansible where the meaning is the same. */
 public record TemplateArguments(
         @InterpretedAs(ArgumentTextKind.TEMPLATE)
-                @Doc(
-                        "A local Mustache template; a relative path is resolved against the playbook's directory. Its variables are checked when the playbook is loaded.")
-                @ExampleValue("templates/app.conf.mustache")
-                String src,
+        @Doc("A local Mustache template; a relative path is resolved against the playbook's directory. Its"
+                + " variables are checked when the playbook is loaded.")
+        @ExampleValue("templates/app.conf.mustache")
+        String src,
+
         @FlattenedRecord FileDestinationArguments at) {
 
     public TemplateArguments {

@@ -19,12 +19,7 @@ import java.util.TreeMap;
  *     queried
  * @param units services and mounts by name
  */
-public record BootState(
-        String id,
-        boolean root,
-        String system,
-        List<String> needs,
-        SequencedMap<String, Unit> units) {
+public record BootState(String id, boolean root, String system, List<String> needs, SequencedMap<String, Unit> units) {
 
     /**
      * A service or a mount.
@@ -35,15 +30,12 @@ public record BootState(
      * @param triggered whether a socket, timer or similar unit starts it on demand
      * @param manual whether it is only ever started manually
      */
-    public record Unit(
-            String active, boolean runs, boolean enabled, boolean triggered, boolean manual) {
+    public record Unit(String active, boolean runs, boolean enabled, boolean triggered, boolean manual) {
         private static Unit of(Map<String, String> properties) {
             String file = properties.getOrDefault("UnitFileState", "");
             boolean triggered = !properties.getOrDefault("TriggeredBy", "").isEmpty();
             boolean wanted =
-                    !(properties.getOrDefault("WantedBy", "")
-                                    + properties.getOrDefault("RequiredBy", ""))
-                            .isEmpty();
+                    !(properties.getOrDefault("WantedBy", "") + properties.getOrDefault("RequiredBy", "")).isEmpty();
             return new Unit(
                     properties.getOrDefault("ActiveState", ""),
                     properties.getOrDefault("SubState", "").matches("running|mounted"),
@@ -66,37 +58,35 @@ public record BootState(
      * <p>{@code dnf needs-restarting -r} exits with 1 both if a reboot is needed and if the plugin
      * is missing, so its output is checked instead.
      */
-    static final String SCRIPT =
-            """
-            # The boot of a host, and its units
-            read -r boot < /proc/sys/kernel/random/boot_id && read -r one < /proc/1/stat || exit
-            needed=$1
-            set -f; set -- ${one##*) }; set +f
-            echo "boot=$boot/${20}"
-            echo "me=$(id -u)"
-            echo "system=$(systemctl is-system-running 2>/dev/null)"
-            if [ "$needed" = true ]; then
-              for f in /run/reboot-required /run/reboot-needed; do
-                [ ! -e "$f" ] || echo "needs=$f is there"
-              done
-              echo "kernel=$(uname -r)"
-              for f in /boot/vmlinuz-[0-9]* /boot/Image-[0-9]*; do
-                [ ! -e "$f" ] || echo "installed=${f#*-}"
-              done
-              ! command -v dnf > /dev/null || case $(dnf -q needs-restarting -r 2>/dev/null) in
-              *"Reboot is required"*) echo "needs=dnf says so" ;;
-              esac
-            fi
-            echo units
-            systemctl show -p Id,ActiveState,SubState,UnitFileState,WantedBy,RequiredBy,TriggeredBy \\
-              -- '*.service' '*.mount'
-            """;
+    static final String SCRIPT = """
+        # The boot of a host, and its units
+        read -r boot < /proc/sys/kernel/random/boot_id && read -r one < /proc/1/stat || exit
+        needed=$1
+        set -f; set -- ${one##*) }; set +f
+        echo "boot=$boot/${20}"
+        echo "me=$(id -u)"
+        echo "system=$(systemctl is-system-running 2>/dev/null)"
+        if [ "$needed" = true ]; then
+          for f in /run/reboot-required /run/reboot-needed; do
+            [ ! -e "$f" ] || echo "needs=$f is there"
+          done
+          echo "kernel=$(uname -r)"
+          for f in /boot/vmlinuz-[0-9]* /boot/Image-[0-9]*; do
+            [ ! -e "$f" ] || echo "installed=${f#*-}"
+          done
+          ! command -v dnf > /dev/null || case $(dnf -q needs-restarting -r 2>/dev/null) in
+          *"Reboot is required"*) echo "needs=dnf says so" ;;
+          esac
+        fi
+        echo units
+        systemctl show -p Id,ActiveState,SubState,UnitFileState,WantedBy,RequiredBy,TriggeredBy \\
+          -- '*.service' '*.mount'
+        """;
 
     static BootState read(ScriptResult reply) throws Failure {
         List<String> lines = reply.out().lines().toList();
         int units = lines.indexOf("units");
-        Map<String, String> properties =
-                NameValueParser.pairs(lines.subList(0, Math.max(units, 0)));
+        Map<String, String> properties = NameValueParser.pairs(lines.subList(0, Math.max(units, 0)));
         if (!reply.ok() || !properties.containsKey("boot")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the host's boot state")
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse(""))
@@ -115,13 +105,7 @@ public record BootState(
         String running = properties.getOrDefault("kernel", "");
         KernelRelease.parse(running)
                 .replacement(values(header, "installed="))
-                .ifPresent(newest ->
-                        needs.add(
-                                "kernel "
-                                        + newest
-                                        + " is installed, but "
-                                        + running
-                                        + " is running"));
+                .ifPresent(newest -> needs.add("kernel " + newest + " is installed, but " + running + " is running"));
         return new BootState(
                 properties.get("boot"),
                 properties.getOrDefault("me", "").equals("0"),

@@ -26,29 +26,28 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     /** os-release is designed to be sourced by a shell; the subshell isolates its variables. */
-    private static final String SCRIPT =
-            """
-            echo "hostname=$(uname -n)"
-            for f in /etc/os-release /usr/lib/os-release; do
-              [ -r "$f" ] || continue
-              (ID= ID_LIKE= VERSION_ID= VERSION_CODENAME= PRETTY_NAME=
-               . "$f" > /dev/null 2>&1
-               echo "os=$ID"; echo "os_like=$ID_LIKE"; echo "os_codename=$VERSION_CODENAME"
-               echo "os_version=$VERSION_ID"; echo "os_name=$PRETTY_NAME")
-              break
-            done
-            echo "kernel=$(uname -r)"
-            echo "arch=$(uname -m)"
-            echo "cpus=$(nproc 2>/dev/null)"
-            while read -r k v _; do
-              if [ "$k" = MemTotal: ]; then echo "memory=$v"; break; fi
-            done < /proc/meminfo
-            v=$(systemctl --version 2>/dev/null) && { set -- $v; echo "systemd=$2"; }
-            echo "virtualization=$(systemd-detect-virt 2>/dev/null)"
-            echo "user=$(id -un)"
-            echo "boot_id=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null)"
-            echo "clock=$(date +%s)"
-            """;
+    private static final String SCRIPT = """
+        echo "hostname=$(uname -n)"
+        for f in /etc/os-release /usr/lib/os-release; do
+          [ -r "$f" ] || continue
+          (ID= ID_LIKE= VERSION_ID= VERSION_CODENAME= PRETTY_NAME=
+           . "$f" > /dev/null 2>&1
+           echo "os=$ID"; echo "os_like=$ID_LIKE"; echo "os_codename=$VERSION_CODENAME"
+           echo "os_version=$VERSION_ID"; echo "os_name=$PRETTY_NAME")
+          break
+        done
+        echo "kernel=$(uname -r)"
+        echo "arch=$(uname -m)"
+        echo "cpus=$(nproc 2>/dev/null)"
+        while read -r k v _; do
+          if [ "$k" = MemTotal: ]; then echo "memory=$v"; break; fi
+        done < /proc/meminfo
+        v=$(systemctl --version 2>/dev/null) && { set -- $v; echo "systemd=$2"; }
+        echo "virtualization=$(systemd-detect-virt 2>/dev/null)"
+        echo "user=$(id -un)"
+        echo "boot_id=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null)"
+        echo "clock=$(date +%s)"
+        """;
 
     /**
      * The facts by name, without the {@code host.} prefix. Facts that the host does not report are
@@ -71,15 +70,14 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
     }
 
     /** Maps distribution IDs from os-release(5) to Ansible's OS families. */
-    private static final Map<String, String> FAMILIES =
-            Map.of(
-                    "debian", "Debian",
-                    "ubuntu", "Debian",
-                    "rhel", "RedHat",
-                    "fedora", "RedHat",
-                    "suse", "Suse",
-                    "arch", "Archlinux",
-                    "alpine", "Alpine");
+    private static final Map<String, String> FAMILIES = Map.of(
+            "debian", "Debian",
+            "ubuntu", "Debian",
+            "rhel", "RedHat",
+            "fedora", "RedHat",
+            "suse", "Suse",
+            "arch", "Archlinux",
+            "alpine", "Alpine");
 
     private static String family(String id, String like) {
         return Stream.of((id + " " + like).split(" "))
@@ -90,9 +88,7 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
 
     static Facts read(ScriptResult reply) throws Failure {
         Map<String, String> output = new HashMap<>(NameValueParser.pairs(reply));
-        output.put(
-                "os_family",
-                family(output.getOrDefault("os", ""), output.getOrDefault("os_like", "")));
+        output.put("os_family", family(output.getOrDefault("os", ""), output.getOrDefault("os_like", "")));
         SequencedMap<String, Value> values = new LinkedHashMap<>();
         for (var fact : FactsModuleSpec.FACTS.result()) {
             String text = output.getOrDefault(fact.name(), "").strip();

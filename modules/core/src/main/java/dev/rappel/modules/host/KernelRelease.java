@@ -17,15 +17,13 @@ import java.util.regex.Pattern;
  */
 record KernelRelease(String name, String version, String flavor) {
     /** Matches {@code 4.18.0-553.16.1.el8_10.x86_64+debug}. */
-    private static final Pattern RPM =
-            Pattern.compile("(.*)\\.((?:x86_64|aarch64|ppc64|s390x|riscv64|i686).*)");
+    private static final Pattern RPM = Pattern.compile("(.*)\\.((?:x86_64|aarch64|ppc64|s390x|riscv64|i686).*)");
 
     /**
      * Matches {@code 6.1.0-27-cloud-amd64}, {@code 6.12.74+deb13+1-amd64} and {@code
      * 6.4.0-150600.21-default}.
      */
-    private static final Pattern DASHED =
-            Pattern.compile("([^-]*(?:-rc\\d+)?(?:-\\d+(?:[.+][^-]*)?)?)(?:-(.*))?");
+    private static final Pattern DASHED = Pattern.compile("([^-]*(?:-rc\\d+)?(?:-\\d+(?:[.+][^-]*)?)?)(?:-(.*))?");
 
     private static final Pattern DISTRIBUTION_TAG = Pattern.compile("\\.(el|fc|amzn)\\d+");
     private static final Pattern SEGMENT = Pattern.compile("\\d+|[A-Za-z]+");
@@ -41,8 +39,7 @@ record KernelRelease(String name, String version, String flavor) {
         }
         Matcher dashed = DASHED.matcher(name);
         return dashed.matches()
-                ? new KernelRelease(
-                        name, dashed.group(1), Objects.requireNonNullElse(dashed.group(2), ""))
+                ? new KernelRelease(name, dashed.group(1), Objects.requireNonNullElse(dashed.group(2), ""))
                 : new KernelRelease(name, name, "");
     }
 
@@ -51,9 +48,7 @@ record KernelRelease(String name, String version, String flavor) {
         return installed.stream()
                 .map(KernelRelease::parse)
                 .filter(other -> other.flavor.equals(flavor))
-                .max((one, other) ->
-                        Arrays.compare(
-                                one.segments(), other.segments(), KernelRelease::compareSegments))
+                .max((one, other) -> Arrays.compare(one.segments(), other.segments(), KernelRelease::compareSegments))
                 .map(KernelRelease::name)
                 .filter(newest -> !newest.equals(name));
     }
@@ -72,8 +67,6 @@ record KernelRelease(String name, String version, String flavor) {
         if (oneIsNumber != otherIsNumber) {
             return Boolean.compare(oneIsNumber, otherIsNumber);
         }
-        return oneIsNumber
-                ? new BigInteger(one).compareTo(new BigInteger(other))
-                : one.compareTo(other);
+        return oneIsNumber ? new BigInteger(one).compareTo(new BigInteger(other)) : one.compareTo(other);
     }
 }

@@ -23,8 +23,7 @@ public final class PossibleReboot {
     private final boolean scheduledBefore;
     private final Duration timeout;
 
-    private PossibleReboot(
-            HostAccess host, BootState before, boolean scheduledBefore, Duration timeout) {
+    private PossibleReboot(HostAccess host, BootState before, boolean scheduledBefore, Duration timeout) {
         this.host = host;
         this.before = before;
         this.scheduledBefore = scheduledBefore;
@@ -32,8 +31,7 @@ public final class PossibleReboot {
     }
 
     /** Records the current boot; call it before the command. */
-    public static PossibleReboot on(HostAccess host, Duration timeout)
-            throws Failure, InterruptedException {
+    public static PossibleReboot on(HostAccess host, Duration timeout) throws Failure, InterruptedException {
         return new PossibleReboot(host, RebootModule.readBootState(host, false), isScheduled(host), timeout);
     }
 

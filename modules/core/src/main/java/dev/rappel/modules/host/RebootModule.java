@@ -35,35 +35,27 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
     /** The result field that records the reboot. */
     private static final String REBOOTED = "rebooted";
 
-    public static final ModuleSpec<RebootArguments> SPEC =
-            ModuleSpec.of(
-                            "reboot",
-                            RebootArguments.class,
-                            """
-                            Reboots the host. The task is done once the host has booted, systemd has finished \
-                            starting up, and the services and mounts that were active before are active again; \
-                            units that had already failed are ignored. The plan names services that are \
-                            running but not enabled, because they will not come back. Service guards are \
-                            consulted first; etcd's guard refuses if a member's data would not be mounted \
-                            again. `etcd.reboot` also checks that the member will start with its \
-                            configuration.\
-                            """,
-                            """
-                            - name: Boot the new kernel
-                              reboot:
-                                only_if_needed: true
-                                reboot_timeout: 1800
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    REBOOTED,
-                                    ValueType.Simple.BOOL,
-                                    "Whether this task rebooted the host."),
-                            new DeclaredOutput(
-                                    "elapsed",
-                                    ValueType.Simple.DECIMAL,
-                                    "The duration of the reboot in seconds; 0 if there was none."));
+    public static final ModuleSpec<RebootArguments> SPEC = ModuleSpec.of("reboot", RebootArguments.class, """
+        Reboots the host. The task is done once the host has booted, systemd has finished \
+        starting up, and the services and mounts that were active before are active again; \
+        units that had already failed are ignored. The plan names services that are \
+        running but not enabled, because they will not come back. Service guards are \
+        consulted first; etcd's guard refuses if a member's data would not be mounted \
+        again. `etcd.reboot` also checks that the member will start with its \
+        configuration.\
+        """, """
+        - name: Boot the new kernel
+          reboot:
+            only_if_needed: true
+            reboot_timeout: 1800
+          become: true
+        """)
+            .results(
+                    new DeclaredOutput(REBOOTED, ValueType.Simple.BOOL, "Whether this task rebooted the host."),
+                    new DeclaredOutput(
+                            "elapsed",
+                            ValueType.Simple.DECIMAL,
+                            "The duration of the reboot in seconds; 0 if there was none."));
 
     @Override
     public ModuleSpec<RebootArguments> spec() {
@@ -76,8 +68,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
     }
 
     /** Reads a host's current boot state, for modules that build on a reboot. */
-    public static BootState readBootState(HostAccess host, boolean needed)
-            throws Failure, InterruptedException {
+    public static BootState readBootState(HostAccess host, boolean needed) throws Failure, InterruptedException {
         return BootState.read(host.run(query(needed)));
     }
 
@@ -87,8 +78,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
 
     /** Whether changed packages need a reboot is known only after they are installed. */
     @Override
-    public BootState predict(
-            BootState observed, ModuleCall<RebootArguments> call, List<Act> earlier) {
+    public BootState predict(BootState observed, ModuleCall<RebootArguments> call, List<Act> earlier) {
         return earlier.stream()
                         .flatMap(act -> act.effects(PlannedPackageChanges.class))
                         .findAny()
@@ -115,34 +105,23 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
         }
         List<Act> acts = new ArrayList<>();
         if (args.preRebootDelay() > 0) {
-            acts.add(
-                    Act.quiet(
-                            Act.Kind.CHECK,
-                            "users",
-                            "notify, then wait " + args.preRebootDelay() + "s",
-                            ScriptFactory.step(
-                                    "! command -v wall >/dev/null || printf '%s\\n' \"$1\" | wall",
-                                    args.msg())));
+            acts.add(Act.quiet(
+                    Act.Kind.CHECK,
+                    "users",
+                    "notify, then wait " + args.preRebootDelay() + "s",
+                    ScriptFactory.step("! command -v wall >/dev/null || printf '%s\\n' \"$1\" | wall", args.msg())));
         }
         List<String> manual = state.manual();
-        acts.add(
-                new Act(
-                                Act.Kind.INTERRUPT,
-                                "host",
-                                manual.isEmpty()
-                                        ? "reboot"
-                                        : "reboot; not enabled, so stopped afterwards: "
-                                                + String.join(", ", manual),
-                                Optional.empty(),
-                                true,
-                                List.of(
-                                        ScriptFactory.step(
-                                                "systemctl reboot --message=\"$1\"", args.msg())))
-                        .declaring(
-                                List.of(
-                                        new Disruption(
-                                                new Disruption.WholeHost(),
-                                                Disruption.Extent.TEMPORARY))));
+        acts.add(new Act(
+                        Act.Kind.INTERRUPT,
+                        "host",
+                        manual.isEmpty()
+                                ? "reboot"
+                                : "reboot; not enabled, so stopped afterwards: " + String.join(", ", manual),
+                        Optional.empty(),
+                        true,
+                        List.of(ScriptFactory.step("systemctl reboot --message=\"$1\"", args.msg())))
+                .declaring(List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.TEMPORARY))));
         return new Change.Some<>(acts, state, Set.of(REBOOTED, "elapsed"));
     }
 
@@ -156,8 +135,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
             host.pause(Duration.ofSeconds(args.preRebootDelay()));
             return ModuleCall.nothing();
         }
-        RebootWatch watch =
-                new RebootWatch(host, readBootState(host, false), args.timeout(), "reboot_timeout");
+        RebootWatch watch = new RebootWatch(host, readBootState(host, false), args.timeout(), "reboot_timeout");
         try {
             StepRunner.run(host, host.name() + " was not rebooted", act.steps());
         } catch (Failure failure) {
@@ -171,12 +149,14 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
         if (args.testCommand().isPresent()) {
             watch.awaitSuccess(args.testCommand().get());
         }
-        return new ResultBuilder().put(REBOOTED, true).seconds("elapsed", watch.elapsed()).fields();
+        return new ResultBuilder()
+                .put(REBOOTED, true)
+                .seconds("elapsed", watch.elapsed())
+                .fields();
     }
 
     @Override
-    public Undo undo(
-            BootState before, ModuleCall<RebootArguments> call, Change.Some<BootState> change) {
+    public Undo undo(BootState before, ModuleCall<RebootArguments> call, Change.Some<BootState> change) {
         return UNDO;
     }
 

@@ -58,12 +58,10 @@ final class RebootWatch {
                 continue;
             }
             if (now.id().equals(before.id())) {
-                if (!now.system().equals("stopping")
-                        && elapsed().compareTo(SHUTDOWN_START_TIMEOUT) > 0) {
+                if (!now.system().equals("stopping") && elapsed().compareTo(SHUTDOWN_START_TIMEOUT) > 0) {
                     throw Failure.of(Failure.Kind.FAILED, host.name() + " did not reboot")
                             .why("the reboot was requested, but the shutdown has not begun")
-                            .help(
-                                    "check what blocks it: systemctl list-jobs; systemd-inhibit --list");
+                            .help("check what blocks it: systemctl list-jobs; systemd-inhibit --list");
                 }
                 continue;
             }
@@ -95,10 +93,7 @@ final class RebootWatch {
     /** Waits until a user's shell command succeeds. */
     void awaitSuccess(String command) throws Failure, InterruptedException {
         Script script =
-                Script.of(
-                        HostLocale.SCRIPT + "use_host_locale; exec sh -c \"$1\"",
-                        timeout,
-                        new Value.Text(command));
+                Script.of(HostLocale.SCRIPT + "use_host_locale; exec sh -c \"$1\"", timeout, new Value.Text(command));
         while (true) {
             String status;
             try {
@@ -107,9 +102,7 @@ final class RebootWatch {
                     return;
                 }
                 if (time.isOver()) {
-                    throw StepRunner.failure(
-                            host.name() + " has rebooted, but `test_command` does not succeed",
-                            reply);
+                    throw StepRunner.failure(host.name() + " has rebooted, but `test_command` does not succeed", reply);
                 }
                 status = "`test_command` exited with status " + reply.status();
             } catch (Failure away) {
@@ -143,21 +136,18 @@ final class RebootWatch {
     }
 
     private Failure unitsDown(SequencedMap<String, String> missing) throws InterruptedException {
-        List<String> states =
-                missing.entrySet().stream().map(u -> u.getKey() + " is " + u.getValue()).toList();
-        Failure failure =
-                Failure.of(
-                                Failure.Kind.FAILED,
-                                host.name() + " has rebooted, but some units did not come back")
-                        .why(String.join(", ", states))
-                        .help("systemctl status " + String.join(" ", missing.sequencedKeySet()));
+        List<String> states = missing.entrySet().stream()
+                .map(u -> u.getKey() + " is " + u.getValue())
+                .toList();
+        Failure failure = Failure.of(
+                        Failure.Kind.FAILED, host.name() + " has rebooted, but some units did not come back")
+                .why(String.join(", ", states))
+                .help("systemctl status " + String.join(" ", missing.sequencedKeySet()));
         try {
-            return failure.evidence(
-                    host.run(
-                                    ScriptFactory.reading(
-                                            "journalctl -q --no-pager -b -n 12 -o cat -u \"$1\"",
-                                            missing.firstEntry().getKey()))
-                            .lastLines());
+            return failure.evidence(host.run(ScriptFactory.reading(
+                            "journalctl -q --no-pager -b -n 12 -o cat -u \"$1\"",
+                            missing.firstEntry().getKey()))
+                    .lastLines());
         } catch (Failure ignored) {
             return failure;
         }

@@ -8,31 +8,37 @@ import java.util.Optional;
 
 /** Arguments of {@code sysctl}. Names follow Ansible where the meaning is the same. */
 public record SysctlArguments(
-        @Doc("The kernel parameter.") @ExampleValue("vm.swappiness") String name,
+        @Doc("The kernel parameter.") @ExampleValue("vm.swappiness")
+        String name,
+
         @Doc("Its value; required unless `state` is `absent`.") @ExampleValue("10")
-                Optional<String> value,
-        @Doc(
-                        "`present`: the file sets the parameter to this value. `absent`: the file does not set it; the running kernel keeps its value until the next boot.")
-                @DefaultValue("present")
-                State state,
-        @Doc(
-                        "The file to edit. Default: `/etc/sysctl.conf` if the host still reads it at boot, otherwise `/etc/sysctl.d/99-sysctl.conf`.")
-                @ExampleValue("/etc/sysctl.d/50-app.conf")
-                Optional<String> sysctlFile,
+        Optional<String> value,
+
+        @Doc("`present`: the file sets the parameter to this value. `absent`: the file does not set it; the running"
+                + " kernel keeps its value until the next boot.")
+        @DefaultValue("present")
+        State state,
+
+        @Doc("The file to edit. Default: `/etc/sysctl.conf` if the host still reads it at boot, otherwise"
+                + " `/etc/sysctl.d/99-sysctl.conf`.")
+        @ExampleValue("/etc/sysctl.d/50-app.conf")
+        Optional<String> sysctlFile,
+
         @Doc("Whether to apply the value to the running kernel when the file changes.")
-                @DefaultValue("true")
-                @ExampleValue("false")
-                boolean reload,
-        @Doc(
-                        "Whether to apply the value to the running kernel even if the file is already correct.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean sysctlSet,
-        @Doc(
-                        "Whether to write a parameter that the running kernel does not have, for example for a kernel module that is loaded later.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean ignoreerrors) {
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean reload,
+
+        @Doc("Whether to apply the value to the running kernel even if the file is already correct.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean sysctlSet,
+
+        @Doc("Whether to write a parameter that the running kernel does not have, for example for a kernel module"
+                + " that is loaded later.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean ignoreerrors) {
 
     public SysctlArguments {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_./:@-]*") || name.contains("..")) {

@@ -47,26 +47,18 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         }
     }
 
-    public static final ModuleSpec<SysctlArguments> SPEC =
-            ModuleSpec.of(
-                            "sysctl",
-                            SysctlArguments.class,
-                            """
-                            Sets a kernel parameter in the running kernel and in the file that applies it at \
-                            boot. Other lines in the file are left unchanged.\
-                            """,
-                            """
-                            - name: Avoid swapping
-                              sysctl:
-                                name: vm.swappiness
-                                value: 1
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "value",
-                                    ValueType.Simple.TEXT,
-                                    "The running kernel's value; empty if it has no such parameter."));
+    public static final ModuleSpec<SysctlArguments> SPEC = ModuleSpec.of("sysctl", SysctlArguments.class, """
+        Sets a kernel parameter in the running kernel and in the file that applies it at \
+        boot. Other lines in the file are left unchanged.\
+        """, """
+        - name: Avoid swapping
+          sysctl:
+            name: vm.swappiness
+            value: 1
+          become: true
+        """)
+            .results(new DeclaredOutput(
+                    "value", ValueType.Simple.TEXT, "The running kernel's value; empty if it has no such parameter."));
 
     /**
      * Reads a parameter. $1 name, $2 file or empty. Since version 207 systemd reads only sysctl.d;
@@ -74,59 +66,56 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
      * slashes are swapped if the first separator is a dot: {@code net.ipv4.conf.eth0/5.forwarding}.
      * In a container {@code /proc/sys} may be read-only even for root.
      */
-    private static final String OBSERVE =
-            """
-            # A setting of the kernel
-            echo "me=$(id -u)"
-            f=$2
-            if [ -z "$f" ]; then
-              f=/etc/sysctl.d/99-sysctl.conf
-              for l in /etc/sysctl.d/99-sysctl.conf /usr/lib/sysctl.d/99-sysctl.conf; do
-                [ ! -L "$l" ] || f=/etc/sysctl.conf
-              done
-            fi
-            echo "path=$f"
-            d=$(readlink -m -- "$f") missing=
-            while d=${d%/*} && [ -n "$d" ] && [ ! -e "$d" ]; do missing=$d; done
-            [ -z "$missing" ] || echo "missing=$missing"
-            [ ! -e "$f" ] || { f=$(base64 -w 0 < "$f") && echo "file=$f"; } || exit
-            case ${1%%/*} in *.*) p=$(echo "$1" | tr ./ /.) ;; *) p=$1 ;; esac
-            p=/proc/sys/$p
-            if [ -e "$p" ]; then
-              echo "live=$(cat "$p" 2>/dev/null | tr '\\n\\t' '  ')"
-              [ ! -w "$p" ] || echo settable=yes
-            fi
-            """;
+    private static final String OBSERVE = """
+        # A setting of the kernel
+        echo "me=$(id -u)"
+        f=$2
+        if [ -z "$f" ]; then
+          f=/etc/sysctl.d/99-sysctl.conf
+          for l in /etc/sysctl.d/99-sysctl.conf /usr/lib/sysctl.d/99-sysctl.conf; do
+            [ ! -L "$l" ] || f=/etc/sysctl.conf
+          done
+        fi
+        echo "path=$f"
+        d=$(readlink -m -- "$f") missing=
+        while d=${d%/*} && [ -n "$d" ] && [ ! -e "$d" ]; do missing=$d; done
+        [ -z "$missing" ] || echo "missing=$missing"
+        [ ! -e "$f" ] || { f=$(base64 -w 0 < "$f") && echo "file=$f"; } || exit
+        case ${1%%/*} in *.*) p=$(echo "$1" | tr ./ /.) ;; *) p=$1 ;; esac
+        p=/proc/sys/$p
+        if [ -e "$p" ]; then
+          echo "live=$(cat "$p" 2>/dev/null | tr '\\n\\t' '  ')"
+          [ ! -w "$p" ] || echo settable=yes
+        fi
+        """;
 
     /**
      * Writes the file unless it was modified in the meantime. $1 file, $2 new content, $3 expected
      * current content (empty if the file may be missing), $4 {@code none} to remove the file
      * instead.
      */
-    private static final String WRITE =
-            """
-            f=$(readlink -m -- "$1") || exit
-            if [ -e "$f" ]; then [ "$(cat -- "$f"; echo .)" = "$3." ] || exit 0
-            elif [ -n "$3" ]; then exit 0
-            fi
-            if [ "$4" = none ]; then rm -f -- "$f"; exit; fi
-            mkdir -p -- "${f%/*}/" || exit
-            t=$f.rappel.$$ new=
-            # A copy has the owner, the mode and the SELinux label.
-            if [ -e "$f" ]; then cp -a -- "$f" "$t"; else new=yes && (umask 022 && : > "$t"); fi &&
-              printf %s "$2" > "$t" && mv -f -- "$t" "$f" || { rm -f -- "$t"; exit 1; }
-            [ -z "$new" ] || ! command -v restorecon > /dev/null || restorecon -- "$f"
-            """;
+    private static final String WRITE = """
+        f=$(readlink -m -- "$1") || exit
+        if [ -e "$f" ]; then [ "$(cat -- "$f"; echo .)" = "$3." ] || exit 0
+        elif [ -n "$3" ]; then exit 0
+        fi
+        if [ "$4" = none ]; then rm -f -- "$f"; exit; fi
+        mkdir -p -- "${f%/*}/" || exit
+        t=$f.rappel.$$ new=
+        # A copy has the owner, the mode and the SELinux label.
+        if [ -e "$f" ]; then cp -a -- "$f" "$t"; else new=yes && (umask 022 && : > "$t"); fi &&
+          printf %s "$2" > "$t" && mv -f -- "$t" "$f" || { rm -f -- "$t"; exit 1; }
+        [ -z "$new" ] || ! command -v restorecon > /dev/null || restorecon -- "$f"
+        """;
 
     /** Removes the empty directories above the file $1, up to and including $2. */
-    private static final String REMOVE_DIRECTORIES =
-            """
-            d=$(readlink -m -- "$1") || exit
-            while d=${d%/*}; do
-              case $d/ in "$2"/*) ;; *) break ;; esac
-              [ ! -d "$d" ] || rmdir -- "$d" 2>/dev/null || break
-            done
-            """;
+    private static final String REMOVE_DIRECTORIES = """
+        d=$(readlink -m -- "$1") || exit
+        while d=${d%/*}; do
+          case $d/ in "$2"/*) ;; *) break ;; esac
+          [ ! -d "$d" ] || rmdir -- "$d" 2>/dev/null || break
+        done
+        """;
 
     @Override
     public ModuleSpec<SysctlArguments> spec() {
@@ -142,14 +131,11 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
     }
 
     private static Setting read(ScriptResult reply) throws Failure {
-        Map<String, String> output =
-                ScriptFactory.parseOutput(reply, "cannot read the host's kernel parameters");
+        Map<String, String> output = ScriptFactory.parseOutput(reply, "cannot read the host's kernel parameters");
         return new Setting(
                 output.getOrDefault("path", ""),
                 Optional.ofNullable(output.get("file"))
-                        .map(text ->
-                                new String(
-                                        Base64.getDecoder().decode(text), StandardCharsets.UTF_8)),
+                        .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)),
                 Optional.ofNullable(output.get("missing")),
                 Optional.ofNullable(output.get("live")).map(SysctlArguments::plain),
                 output.containsKey("settable"),
@@ -177,15 +163,15 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         String name = args.name();
         String old = state.file().orElse("");
         String text = edited(old, args);
-        boolean live =
-                args.state() == SysctlArguments.State.PRESENT
-                        && (args.sysctlSet() || (args.reload() && !text.equals(old)))
-                        && !args.value().map(SysctlArguments::plain).equals(state.live())
-                        && !(args.ignoreerrors() && state.live().isEmpty());
+        boolean live = args.state() == SysctlArguments.State.PRESENT
+                && (args.sysctlSet() || (args.reload() && !text.equals(old)))
+                && !args.value().map(SysctlArguments::plain).equals(state.live())
+                && !(args.ignoreerrors() && state.live().isEmpty());
         if (live && state.live().isEmpty()) {
             return new Change.Blocked<>(
                     "the kernel has no parameter " + name,
-                    "load the kernel module that provides it in an earlier task, correct `name`, or set `ignoreerrors: true` to only write the file",
+                    "load the kernel module that provides it in an earlier task, correct `name`, or set `ignoreerrors:"
+                            + " true` to only write the file",
                     Change.Lifted.BY_PROGRAMS);
         }
         if (!state.root() && (live || !text.equals(old))) {
@@ -193,42 +179,34 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         }
         if (live && !state.settable()) {
             return new Change.Blocked<>(
-                    "the host may not set "
-                            + name
-                            + ": it is read-only, as is usual in a container",
+                    "the host may not set " + name + ": it is read-only, as is usual in a container",
                     "set it on the container's host, or use `reload: false` to only write the file");
         }
         List<Act> acts = new ArrayList<>();
         if (!text.equals(old)) {
-            acts.add(
-                    new Act(
-                            state.file().isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE,
-                            state.path(),
-                            state.file().isEmpty() ? "new, 0644, root:root" : "content",
-                            Optional.of(
-                                    new Act.Difference(
-                                            call.text("value", old), call.text("value", text))),
-                            false,
-                            List.of(ScriptFactory.step(WRITE, state.path(), text, old, ""))));
+            acts.add(new Act(
+                    state.file().isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE,
+                    state.path(),
+                    state.file().isEmpty() ? "new, 0644, root:root" : "content",
+                    Optional.of(new Act.Difference(call.text("value", old), call.text("value", text))),
+                    false,
+                    List.of(ScriptFactory.step(WRITE, state.path(), text, old, ""))));
         }
         if (live) {
-            acts.add(
-                    Act.quiet(
-                                    Act.Kind.CHANGE,
-                                    name,
-                                    state.live().orElseThrow() + " → " + args.value().orElseThrow(),
-                                    set(name, args.value().orElseThrow()))
-                            .detailing(
-                                    Map.of(
-                                            "before",
-                                            state.live().orElseThrow(),
-                                            "value",
-                                            args.value().orElseThrow())));
+            acts.add(Act.quiet(
+                            Act.Kind.CHANGE,
+                            name,
+                            state.live().orElseThrow() + " → " + args.value().orElseThrow(),
+                            set(name, args.value().orElseThrow()))
+                    .detailing(Map.of(
+                            "before",
+                            state.live().orElseThrow(),
+                            "value",
+                            args.value().orElseThrow())));
         }
         return acts.isEmpty()
                 ? new Change.None<>()
-                : new Change.Some<>(
-                        acts, state.holding(text, live ? args.value() : state.live()), Set.of());
+                : new Change.Some<>(acts, state.holding(text, live ? args.value() : state.live()), Set.of());
     }
 
     private static Step set(String name, String value) {
@@ -247,9 +225,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         for (String line : text.lines().toList()) {
             int equals = line.indexOf('=');
             String key = equals < 0 ? "" : line.substring(0, equals).strip();
-            if (!key.replaceFirst("^-", "")
-                    .replace('/', '.')
-                    .equals(args.name().replace('/', '.'))) {
+            if (!key.replaceFirst("^-", "").replace('/', '.').equals(args.name().replace('/', '.'))) {
                 lines.add(line);
             } else if (present && !written) {
                 String value = SysctlArguments.plain(line.substring(equals + 1));
@@ -266,8 +242,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
     }
 
     @Override
-    public Undo undo(
-            Setting before, ModuleCall<SysctlArguments> call, Change.Some<Setting> change) {
+    public Undo undo(Setting before, ModuleCall<SysctlArguments> call, Change.Some<Setting> change) {
         SysctlArguments args = call.args();
         List<Step> steps = new ArrayList<>();
         for (Act act : change.acts().reversed()) {
@@ -282,8 +257,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                             : set(args.name(), before.live().orElse("")));
         }
         before.missingDirectory()
-                .ifPresent(top ->
-                        steps.add(ScriptFactory.step(REMOVE_DIRECTORIES, before.path(), top)));
+                .ifPresent(top -> steps.add(ScriptFactory.step(REMOVE_DIRECTORIES, before.path(), top)));
         return new Undo.Steps(steps);
     }
 

@@ -3,18 +3,18 @@ package dev.rappel.modules.net;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.tls.TlsChannel;
 import io.netty.buffer.ByteBufAllocator;
-import java.io.IOException;
-import java.nio.channels.ByteChannel;
-import java.util.concurrent.FutureTask;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -141,8 +141,7 @@ public final class HttpConnection implements AutoCloseable {
             bridge.connections.add(closer);
         }
 
-        HttpReply get(String path, Duration timeout)
-                throws ExecutionException, TimeoutException, InterruptedException {
+        HttpReply get(String path, Duration timeout) throws ExecutionException, TimeoutException, InterruptedException {
             var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
             request.headers().set(HttpHeaderNames.HOST, server.authority());
             var task = new FutureTask<>(() -> HttpExchange.send(connect(), request));
@@ -160,9 +159,7 @@ public final class HttpConnection implements AutoCloseable {
         }
 
         private SSLEngine engine() {
-            SSLEngine engine =
-                    tls.orElseThrow()
-                            .newEngine(ByteBufAllocator.DEFAULT, server.name(), server.port());
+            SSLEngine engine = tls.orElseThrow().newEngine(ByteBufAllocator.DEFAULT, server.name(), server.port());
             SSLParameters parameters = engine.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             engine.setSSLParameters(parameters);

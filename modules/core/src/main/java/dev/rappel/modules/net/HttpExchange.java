@@ -26,10 +26,9 @@ public final class HttpExchange {
     private static final int MAX_HEADER_BYTES = 1 << 16;
 
     private final ByteChannel channel;
-    private final EmbeddedChannel codec =
-            new EmbeddedChannel(
-                    new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 1 << 13, false),
-                    new HttpObjectAggregator(MAX_BODY_BYTES));
+    private final EmbeddedChannel codec = new EmbeddedChannel(
+            new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 1 << 13, false),
+            new HttpObjectAggregator(MAX_BODY_BYTES));
 
     private HttpExchange(ByteChannel channel) {
         this.channel = channel;
@@ -62,8 +61,7 @@ public final class HttpExchange {
         try {
             return readResponse();
         } catch (TooLongFrameException e) {
-            throw new IOException(
-                    "the response is larger than " + (MAX_BODY_BYTES >> 20) + " MiB", e);
+            throw new IOException("the response is larger than " + (MAX_BODY_BYTES >> 20) + " MiB", e);
         }
     }
 
@@ -79,9 +77,7 @@ public final class HttpExchange {
                 end();
             }
             buffer.clear();
-            for (FullHttpResponse response = codec.readInbound();
-                    response != null;
-                    response = codec.readInbound()) {
+            for (FullHttpResponse response = codec.readInbound(); response != null; response = codec.readInbound()) {
                 try {
                     if (response.decoderResult().isFailure()) {
                         throw decodingError(response.decoderResult().cause());
@@ -115,18 +111,16 @@ public final class HttpExchange {
     private static IOException decodingError(Throwable cause) {
         return cause instanceof TooLongFrameException
                 ? new IOException("the response headers are larger than 64 KiB", cause)
-                : new IOException(
-                        "the response is not valid HTTP/1.1: " + cause.getMessage(), cause);
+                : new IOException("the response is not valid HTTP/1.1: " + cause.getMessage(), cause);
     }
 
     private static HttpReply reply(FullHttpResponse response) {
         Map<String, String> headers = new LinkedHashMap<>();
         response.headers()
-                .forEach(header ->
-                        headers.merge(
-                                header.getKey().toLowerCase(Locale.ROOT),
-                                header.getValue().strip(),
-                                (one, other) -> one + ", " + other));
+                .forEach(header -> headers.merge(
+                        header.getKey().toLowerCase(Locale.ROOT),
+                        header.getValue().strip(),
+                        (one, other) -> one + ", " + other));
         byte[] body = new byte[response.content().readableBytes()];
         response.content().readBytes(body);
         return HttpReply.of(response.status().code(), headers, body);

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
  * @param text the body
  */
 public record HttpReply(int status, Map<String, String> headers, String text) {
-    private static final Pattern CHARSET =
-            Pattern.compile("charset=\"?([A-Za-z0-9._:-]+)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern CHARSET = Pattern.compile("charset=\"?([A-Za-z0-9._:-]+)", Pattern.CASE_INSENSITIVE);
 
     public HttpReply {
         headers = Map.copyOf(headers);

@@ -46,13 +46,10 @@ public final class NettyBridge implements AutoCloseable {
     private static final byte[] END = new byte[0];
 
     private final EventLoopGroup group =
-            new MultiThreadIoEventLoopGroup(
-                    1, new DefaultThreadFactory("bridge", true), LocalIoHandler.newFactory());
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("bridge", true), LocalIoHandler.newFactory());
     private final LocalAddress address = new LocalAddress(NettyBridge.class);
-    private final AtomicReference<Optional<Failure>> lastConnectError =
-            new AtomicReference<>(Optional.empty());
-    private final AtomicReference<Optional<ByteChannel>> opened =
-            new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<Failure>> lastConnectError = new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<ByteChannel>> opened = new AtomicReference<>(Optional.empty());
     private final Dial dial;
     private final Channel server;
 
@@ -68,20 +65,18 @@ public final class NettyBridge implements AutoCloseable {
     public NettyBridge(Optional<ByteChannel> first, Dial dial) {
         this.dial = dial;
         opened.set(first);
-        server =
-                new ServerBootstrap()
-                        .group(group)
-                        .channel(LocalServerChannel.class)
-                        .childHandler(
-                                new ChannelInitializer<LocalChannel>() {
-                                    @Override
-                                    protected void initChannel(LocalChannel channel) {
-                                        channel.pipeline().addLast(new Relay());
-                                    }
-                                })
-                        .bind(address)
-                        .syncUninterruptibly()
-                        .channel();
+        server = new ServerBootstrap()
+                .group(group)
+                .channel(LocalServerChannel.class)
+                .childHandler(new ChannelInitializer<LocalChannel>() {
+                    @Override
+                    protected void initChannel(LocalChannel channel) {
+                        channel.pipeline().addLast(new Relay());
+                    }
+                })
+                .bind(address)
+                .syncUninterruptibly()
+                .channel();
     }
 
     public EventLoopGroup group() {
@@ -101,11 +96,7 @@ public final class NettyBridge implements AutoCloseable {
     public void closeConnectionsAfter(Duration grace) {
         List<Runnable> now = List.copyOf(connections);
         if (!now.isEmpty() && !group.isShuttingDown()) {
-            var _ =
-                    group.schedule(
-                            () -> now.forEach(Runnable::run),
-                            grace.toNanos(),
-                            TimeUnit.NANOSECONDS);
+            var _ = group.schedule(() -> now.forEach(Runnable::run), grace.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -154,8 +145,7 @@ public final class NettyBridge implements AutoCloseable {
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             try {
-                if (bytes
-                        .isReadable()) { // TLS also writes empty buffers, which would look like END
+                if (bytes.isReadable()) { // TLS also writes empty buffers, which would look like END
                     outgoing.add(ByteBufUtil.getBytes(bytes));
                 }
             } finally {

@@ -14,44 +14,51 @@ import java.util.regex.Pattern;
 
 /** Arguments of {@code package}. Names follow Ansible where the meaning is the same. */
 public record PackageArguments(
-        @Doc(
-                        "The packages, each as `nginx` or with a version as `nginx=1.24.0-2` or `nginx=1.24.*`. `*` with `state: latest` means all installed packages. `[]` with `update_cache` only refreshes the package lists.")
-                @ExampleValue("[nginx, curl]")
-                List<String> name,
-        @Doc(
-                        "`present`: installed, in any version unless one is given. `latest`: the newest version in the host's repositories. `absent`: removed; modified configuration files are kept.")
-                @DefaultValue("present")
-                State state,
-        @Doc(
-                        "Whether to refresh the package lists first. A plan does this in a temporary directory and leaves apt's cache unchanged.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean updateCache,
-        @Doc(
-                        "The maximum age of apt's package lists in seconds; older lists are refreshed as with `update_cache`. Other package managers apply their own expiry.")
-                @ExampleValue("3600")
-                Optional<Integer> cacheValidTime,
-        @Doc("Whether to install recommended packages. Default: the host's setting.")
-                @ExampleValue("false")
-                Optional<Boolean> installRecommends,
-        @Doc(
-                        "With `state: absent`, whether to also delete configuration files, including those of packages removed earlier. Only apt keeps them otherwise.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean purge,
-        @Doc("Environment variables for the package manager, such as proxy settings.")
-                @DefaultValue("{}")
-                @ExampleValue("{http_proxy: \"http://proxy:3128\"}")
-                Map<String, String> environment,
-        @Doc("How long to wait for another process to release the package lock, in seconds.")
-                @DefaultValue("60")
-                @ExampleValue("600")
-                int lockTimeout,
-        @Doc("The time limit for the change.") @DefaultValue("30m") @ExampleValue("2h")
-                Duration deadline) {
+        @Doc("The packages, each as `nginx` or with a version as `nginx=1.24.0-2` or `nginx=1.24.*`. `*` with"
+                + " `state: latest` means all installed packages. `[]` with `update_cache` only refreshes the"
+                + " package lists.")
+        @ExampleValue("[nginx, curl]")
+        List<String> name,
 
-    private static final Pattern NAME =
-            Pattern.compile("[A-Za-z0-9][A-Za-z0-9+._:-]*(=[A-Za-z0-9+._:~^-]+[*]?)?");
+        @Doc("`present`: installed, in any version unless one is given. `latest`: the newest version in the host's"
+                + " repositories. `absent`: removed; modified configuration files are kept.")
+        @DefaultValue("present")
+        State state,
+
+        @Doc("Whether to refresh the package lists first. A plan does this in a temporary directory and leaves"
+                + " apt's cache unchanged.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean updateCache,
+
+        @Doc("The maximum age of apt's package lists in seconds; older lists are refreshed as with `update_cache`."
+                + " Other package managers apply their own expiry.")
+        @ExampleValue("3600")
+        Optional<Integer> cacheValidTime,
+
+        @Doc("Whether to install recommended packages. Default: the host's setting.") @ExampleValue("false")
+        Optional<Boolean> installRecommends,
+
+        @Doc("With `state: absent`, whether to also delete configuration files, including those of packages removed"
+                + " earlier. Only apt keeps them otherwise.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean purge,
+
+        @Doc("Environment variables for the package manager, such as proxy settings.")
+        @DefaultValue("{}")
+        @ExampleValue("{http_proxy: \"http://proxy:3128\"}")
+        Map<String, String> environment,
+
+        @Doc("How long to wait for another process to release the package lock, in seconds.")
+        @DefaultValue("60")
+        @ExampleValue("600")
+        int lockTimeout,
+
+        @Doc("The time limit for the change.") @DefaultValue("30m") @ExampleValue("2h")
+        Duration deadline) {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9+._:-]*(=[A-Za-z0-9+._:~^-]+[*]?)?");
 
     public PackageArguments {
         boolean some = !name.isEmpty();
@@ -61,30 +68,25 @@ public record PackageArguments(
         }
         for (String one : name) {
             if (!one.equals("*") && !NAME.matcher(one).matches()) {
-                throw new IllegalArgumentException(
-                        "`"
-                                + one
-                                + "` is not a valid package name"
-                                + (one.matches("@.*|.*/.*")
-                                        ? ": install a file or a group of packages with `command`"
-                                                + " and `unless`"
-                                        : one.matches(".+[<>*].*")
-                                                ? ": write a version as `nginx=1.24.*`, and other"
-                                                        + " names in full"
-                                                : ""));
+                throw new IllegalArgumentException("`"
+                        + one
+                        + "` is not a valid package name"
+                        + (one.matches("@.*|.*/.*")
+                                ? ": install a file or a group of packages with `command`" + " and `unless`"
+                                : one.matches(".+[<>*].*")
+                                        ? ": write a version as `nginx=1.24.*`, and other" + " names in full"
+                                        : ""));
             }
         }
         if (name.contains("*") && (name.size() > 1 || state != State.LATEST)) {
-            throw new IllegalArgumentException(
-                    "`*` must be the only name and needs `state: latest`");
+            throw new IllegalArgumentException("`*` must be the only name and needs `state: latest`");
         }
         if (state != State.PRESENT && name.stream().anyMatch(one -> one.contains("="))) {
             throw new IllegalArgumentException("a version is only valid with `state: present`");
         }
         EnvironmentNames.check(environment.keySet());
         if (cacheValidTime.filter(age -> age < 0).isPresent()) {
-            throw new IllegalArgumentException(
-                    "`cache_valid_time` must be a non-negative number of seconds");
+            throw new IllegalArgumentException("`cache_valid_time` must be a non-negative number of seconds");
         }
         if (lockTimeout < 0 || lockTimeout > 86_400) {
             throw new IllegalArgumentException("`lock_timeout` must be 0 to 86400 seconds");
@@ -110,11 +112,10 @@ public record PackageArguments(
      * @param own the change that this task would make without them
      */
     Optional<String> wanted(PackagePlan.Changed there, Optional<PackagePlan.Changed> own) {
-        Optional<String> version =
-                name.stream()
-                        .filter(one -> one.startsWith(there.name() + "="))
-                        .map(one -> one.substring(one.indexOf('=') + 1))
-                        .findFirst();
+        Optional<String> version = name.stream()
+                .filter(one -> one.startsWith(there.name() + "="))
+                .map(one -> one.substring(one.indexOf('=') + 1))
+                .findFirst();
         if (version.isPresent()) {
             return version.get().endsWith("*")
                     ? there.after()

@@ -35,36 +35,29 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     private static final Duration SIMULATION_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String CHANGES = "changes";
-    private static final String SCRIPT =
-            ScriptFactory.text(PackageModule.class, "package-units.sh")
-                    + ScriptFactory.text(PackageModule.class, "packages.sh");
+    private static final String SCRIPT = ScriptFactory.text(PackageModule.class, "package-units.sh")
+            + ScriptFactory.text(PackageModule.class, "packages.sh");
 
-    public static final ModuleSpec<PackageArguments> SPEC =
-            ModuleSpec.of(
-                            "package",
-                            PackageArguments.class,
-                            """
-                            Installs, upgrades or removes packages with the host's package manager: apt, dnf, \
-                            yum or zypper. The plan lists every changed package with its versions, as \
-                            simulated by the package manager. It never prompts, and modified configuration \
-                            files are kept. Services are restarted only by their own packages; `service` with \
-                            `state: started` restarts those that still run an old binary. Upgrading or \
-                            removing a package that ships an active service is guarded like a restart or a \
-                            stop of that service.\
-                            """,
-                            """
-                            - name: Upgrade openssl
-                              package:
-                                name: [openssl, libssl3]
-                                state: latest
-                                update_cache: true
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    CHANGES,
-                                    new ValueType.ListType(ValueType.Simple.TEXT),
-                                    "The packages that this task changed, each with its versions."));
+    public static final ModuleSpec<PackageArguments> SPEC = ModuleSpec.of("package", PackageArguments.class, """
+        Installs, upgrades or removes packages with the host's package manager: apt, dnf, \
+        yum or zypper. The plan lists every changed package with its versions, as \
+        simulated by the package manager. It never prompts, and modified configuration \
+        files are kept. Services are restarted only by their own packages; `service` with \
+        `state: started` restarts those that still run an old binary. Upgrading or \
+        removing a package that ships an active service is guarded like a restart or a \
+        stop of that service.\
+        """, """
+        - name: Upgrade openssl
+          package:
+            name: [openssl, libssl3]
+            state: latest
+            update_cache: true
+          become: true
+        """)
+            .results(new DeclaredOutput(
+                    CHANGES,
+                    new ValueType.ListType(ValueType.Simple.TEXT),
+                    "The packages that this task changed, each with its versions."));
 
     @Override
     public ModuleSpec<PackageArguments> spec() {
@@ -77,8 +70,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         String staleAfter = call.done().isEmpty() ? call.args().staleAfter() : "";
         if (call.args().name().isEmpty()) {
             return staleAfter.isEmpty()
-                    ? new ObservationMethod.Known<>(
-                            new PackagePlan(true, List.of(), Set.of(), Set.of()))
+                    ? new ObservationMethod.Known<>(new PackagePlan(true, List.of(), Set.of(), Set.of()))
                     : new ObservationMethod.Scripted<>(
                             script("age", QUERY_TIMEOUT, staleAfter, call, List.of())
                                     .having(Script.Impact.NONE),
@@ -98,22 +90,17 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             List<String> packages) {
         PackageArguments args = call.args();
         SequencedMap<String, Value> options = call.texts("environment", args.environment());
-        args.installRecommends()
-                .ifPresent(wanted -> options.put("RECOMMENDS", new Value.Text("" + wanted)));
+        args.installRecommends().ifPresent(wanted -> options.put("RECOMMENDS", new Value.Text("" + wanted)));
         if (args.purge()) {
             options.put("PURGE", new Value.Text("true"));
         }
         Stream<String> parameters = Stream.of(what, args.state().word(), staleAfter);
         return new Script(
-                SCRIPT,
-                List.of(ScriptFactory.values(Stream.concat(parameters, packages.stream()))),
-                options,
-                deadline);
+                SCRIPT, List.of(ScriptFactory.values(Stream.concat(parameters, packages.stream()))), options, deadline);
     }
 
     @Override
-    public PackagePlan predict(
-            PackagePlan observed, ModuleCall<PackageArguments> call, List<Act> earlier) {
+    public PackagePlan predict(PackagePlan observed, ModuleCall<PackageArguments> call, List<Act> earlier) {
         return observed.with(observed.units().after(earlier))
                 .after(
                         earlier.stream()
@@ -139,9 +126,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             return ScriptFactory.onlyRoot("change packages");
         }
         PackageArguments args = call.args();
-        Step step =
-                new Step.Run(
-                        script("change", args.deadline(), args.staleAfter(), call, args.name()));
+        Step step = new Step.Run(script("change", args.deadline(), args.staleAfter(), call, args.name()));
         if (changes.isEmpty()) {
             return new Change.Some<>(
                     List.of(Act.quiet(Act.Kind.CHANGE, "lists of packages", "updated", step)),
@@ -151,24 +136,19 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         PlannedPackageChanges changed = new PlannedPackageChanges(changes);
         List<String> lines = new ArrayList<>(changed.lines());
         List<Effect> effects = new ArrayList<>(List.of(changed));
-        state.units()
-                .interruptedBy(changes)
-                .forEach((unit, extent) -> {
-                    effects.add(new Disruption(new Disruption.Unit(unit), extent));
-                    if (extent == Disruption.Extent.LASTING) {
-                        lines.add("stops " + unit);
-                        effects.add(new PlannedUnitState(unit, false));
-                    } else {
-                        lines.add("may restart " + unit);
-                    }
-                });
-        Act act =
-                Act.quiet(changed.kind(), "packages", String.join("\n", lines), step)
-                        .declaring(effects);
+        state.units().interruptedBy(changes).forEach((unit, extent) -> {
+            effects.add(new Disruption(new Disruption.Unit(unit), extent));
+            if (extent == Disruption.Extent.LASTING) {
+                lines.add("stops " + unit);
+                effects.add(new PlannedUnitState(unit, false));
+            } else {
+                lines.add("may restart " + unit);
+            }
+        });
+        Act act = Act.quiet(changed.kind(), "packages", String.join("\n", lines), step)
+                .declaring(effects);
         return new Change.Some<>(
-                List.of(act),
-                new PackagePlan(true, List.of(), state.available(), state.configured()),
-                Set.of(CHANGES));
+                List.of(act), new PackagePlan(true, List.of(), state.available(), state.configured()), Set.of(CHANGES));
     }
 
     @Override
@@ -179,11 +159,10 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         return new ResultBuilder()
                 .put(
                         CHANGES,
-                        new Value.ListValue(
-                                act.effects(PlannedPackageChanges.class)
-                                        .flatMap(changed -> changed.lines().stream())
-                                        .<Value>map(Value.Text::new)
-                                        .toList()))
+                        new Value.ListValue(act.effects(PlannedPackageChanges.class)
+                                .flatMap(changed -> changed.lines().stream())
+                                .<Value>map(Value.Text::new)
+                                .toList()))
                 .fields();
     }
 
@@ -201,11 +180,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             }
             if (time.isOver()) {
                 throw Failure.of(Failure.Kind.REFUSED, "the packages were not changed")
-                        .why(
-                                holder
-                                        + " has held the package lock for at least "
-                                        + timeout.toSeconds()
-                                        + "s")
+                        .why(holder + " has held the package lock for at least " + timeout.toSeconds() + "s")
                         .help("wait for it to finish, or raise `lock_timeout`");
             }
             host.reportProgress("waiting for " + holder + " " + time);
@@ -214,10 +189,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     }
 
     @Override
-    public Undo undo(
-            PackagePlan before,
-            ModuleCall<PackageArguments> call,
-            Change.Some<PackagePlan> change) {
+    public Undo undo(PackagePlan before, ModuleCall<PackageArguments> call, Change.Some<PackagePlan> change) {
         if (call.args().isAll()) {
             return new Undo.Impossible("an upgrade of all packages cannot be rolled back");
         }
@@ -232,16 +204,11 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                         "the host's repositories no longer have " + old.get().replace("=", " "));
             }
             boolean kept = before.configured().contains(one.name());
-            back.add(
-                    old.map(spec -> one.after().isEmpty() ? "+" + spec : spec)
-                            .orElseGet(() ->
-                                    (kept ? "~" : "-")
-                                            + one.name()
-                                            + "="
-                                            + one.after().orElseThrow()));
+            back.add(old.map(spec -> one.after().isEmpty() ? "+" + spec : spec)
+                    .orElseGet(() ->
+                            (kept ? "~" : "-") + one.name() + "=" + one.after().orElseThrow()));
         }
-        return new Undo.Steps(
-                List.of(new Step.Run(script("back", call.args().deadline(), "", call, back))));
+        return new Undo.Steps(List.of(new Step.Run(script("back", call.args().deadline(), "", call, back))));
     }
 
     @Override
@@ -250,9 +217,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                 .put(
                         CHANGES,
                         ResultBuilder.field(
-                                call.done().orElseGet(ModuleCall::nothing),
-                                CHANGES,
-                                new Value.ListValue(List.of())))
+                                call.done().orElseGet(ModuleCall::nothing), CHANGES, new Value.ListValue(List.of())))
                 .fields();
     }
 

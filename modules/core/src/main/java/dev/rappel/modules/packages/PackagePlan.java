@@ -33,8 +33,7 @@ public record PackagePlan(
         boolean stale,
         PackageUnits units) {
 
-    PackagePlan(
-            boolean root, List<Changed> changes, Set<String> available, Set<String> configured) {
+    PackagePlan(boolean root, List<Changed> changes, Set<String> available, Set<String> configured) {
         this(root, changes, available, configured, false, PackageUnits.NONE);
     }
 
@@ -67,16 +66,10 @@ public record PackagePlan(
     PackagePlan after(List<Changed> earlier, PackageArguments args) {
         Map<String, Changed> made = new LinkedHashMap<>();
         for (Changed one : earlier) {
-            made.merge(
-                    one.name(),
-                    one,
-                    (first, last) -> new Changed(one.name(), first.before(), last.after()));
+            made.merge(one.name(), one, (first, last) -> new Changed(one.name(), first.before(), last.after()));
         }
         Map<String, List<Changed>> left =
-                changes.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Changed::name, LinkedHashMap::new, Collectors.toList()));
+                changes.stream().collect(Collectors.groupingBy(Changed::name, LinkedHashMap::new, Collectors.toList()));
         for (Changed there : made.values()) {
             List<Changed> own = Objects.requireNonNullElse(left.remove(there.name()), List.of());
             if (own.size() > 1) {
@@ -92,32 +85,23 @@ public record PackagePlan(
             }
         }
         Set<String> sources = new HashSet<>(available);
-        earlier.forEach(
-                one -> one.after().ifPresent(version -> sources.add(one.name() + "=" + version)));
+        earlier.forEach(one -> one.after().ifPresent(version -> sources.add(one.name() + "=" + version)));
         return new PackagePlan(
-                root,
-                left.values().stream().flatMap(List::stream).toList(),
-                sources,
-                configured,
-                stale,
-                units);
+                root, left.values().stream().flatMap(List::stream).toList(), sources, configured, stale, units);
     }
 
     /** apt-get -s: {@code Inst curl [7.88.1-10] (7.88.1-10+deb12u5 Debian:12.5/stable [amd64])}. */
-    private static final Pattern APT =
-            Pattern.compile("(Inst|Remv|Purg) (\\S+)(?: \\[([^]]+)])?(?: \\((\\S+) .*)?.*");
+    private static final Pattern APT = Pattern.compile("(Inst|Remv|Purg) (\\S+)(?: \\[([^]]+)])?(?: \\((\\S+) .*)?.*");
 
     /** apt-cache madison and our format for dnf: {@code curl | 7.88.1-10 | http://…}. */
-    private static final Pattern AVAILABLE =
-            Pattern.compile("\\s*(\\S+)\\s+\\|\\s+(\\S+)(?:\\s+\\|.*)?");
+    private static final Pattern AVAILABLE = Pattern.compile("\\s*(\\S+)\\s+\\|\\s+(\\S+)(?:\\s+\\|.*)?");
 
     /** A line of dnf's table: name, architecture, version, repository. */
     private static final Pattern TABLE = Pattern.compile(" (\\S+)\\s+(\\S+)\\s+(\\S+)\\s+\\S+.*");
 
     /** The line below a row: {@code name.arch version}; dnf 5 has the columns of a row. */
     private static final Pattern REPLACING =
-            Pattern.compile(
-                    " {2,}replacing\\s+(?:(\\S+)\\.\\w+ (\\S+)\\s*|(\\S+)\\s+\\S+\\s+(\\S+).*)");
+            Pattern.compile(" {2,}replacing\\s+(?:(\\S+)\\.\\w+ (\\S+)\\s*|(\\S+)\\s+\\S+\\s+(\\S+).*)");
 
     private static final Pattern XML =
             Pattern.compile("<(/?to-[a-z-]+|solvable)\\b([^>]*)>|<install-summary|<search-result");
@@ -131,12 +115,7 @@ public record PackagePlan(
         }
         List<String> lines = reply.lines();
         return new PackagePlan(
-                lines.contains("me=0"),
-                List.of(),
-                Set.of(),
-                Set.of(),
-                lines.contains("stale"),
-                PackageUnits.NONE);
+                lines.contains("me=0"), List.of(), Set.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE);
     }
 
     static PackagePlan read(ScriptResult reply) throws Failure {
@@ -161,21 +140,22 @@ public record PackagePlan(
                 configured.add(words[1]);
             }
         }
-        List<Changed> changes =
-                switch (plan.stream().filter(l -> l.startsWith("tool=")).findFirst().orElse("")) {
-                    case "tool=apt" -> apt(plan);
-                    case "tool=zypper" -> zypper(String.join("\n", plan));
-                    // Installing and upgrading are simulated separately, and may share a
-                    // dependency.
-                    default -> dnf(plan, installed).stream().distinct().toList();
-                };
+        List<Changed> changes = switch (plan.stream()
+                .filter(l -> l.startsWith("tool="))
+                .findFirst()
+                .orElse("")) {
+            case "tool=apt" -> apt(plan);
+            case "tool=zypper" -> zypper(String.join("\n", plan));
+            // Installing and upgrading are simulated separately, and may share a
+            // dependency.
+            default -> dnf(plan, installed).stream().distinct().toList();
+        };
         for (Map<String, String> found : solvables(String.join("\n", rest))) {
             if (!found.getOrDefault("repository", "").equals("(System Packages)")) {
                 available.add(found.get("name") + "=" + found.get("edition"));
             }
         }
-        return new PackagePlan(lines.contains("me=0"), changes, available, configured)
-                .with(PackageUnits.parse(rest));
+        return new PackagePlan(lines.contains("me=0"), changes, available, configured).with(PackageUnits.parse(rest));
     }
 
     /**
@@ -183,32 +163,31 @@ public record PackagePlan(
      * Error:} line.
      */
     private static Failure refused(ScriptResult reply) {
-        String why =
-                reply.lines().stream()
-                        .filter(line -> line.matches("(E|Error): .*"))
-                        // dnf reports skipped repositories as errors too, before the fatal one.
-                        .reduce((first, next) -> first.startsWith("E:") ? first : next)
-                        .map(line -> line.substring(line.indexOf(' ') + 1))
-                        .or(() -> xmlError(reply.out()))
-                        .or(() -> reply.lastLines().stream().reduce((_, last) -> last))
-                        .orElse("status " + reply.status());
+        String why = reply.lines().stream()
+                .filter(line -> line.matches("(E|Error): .*"))
+                // dnf reports skipped repositories as errors too, before the fatal one.
+                .reduce((first, next) -> first.startsWith("E:") ? first : next)
+                .map(line -> line.substring(line.indexOf(' ') + 1))
+                .or(() -> xmlError(reply.out()))
+                .or(() -> reply.lastLines().stream().reduce((_, last) -> last))
+                .orElse("status " + reply.status());
         return Failure.of(Failure.Kind.FAILED, "cannot plan the package changes")
                 .why(why)
                 .help(
                         why.startsWith("Held packages")
                                 ? "release them first, with `apt-mark unhold NAME`"
                                 : "correct `name`, or set `update_cache: true` to refresh the package lists first")
-                .evidence(reply.err().lines().filter(line -> !line.contains(why)).toList());
+                .evidence(
+                        reply.err().lines().filter(line -> !line.contains(why)).toList());
     }
 
     private static Optional<String> xmlError(String out) {
         Matcher matcher = Pattern.compile("<message type=\"error\">([^<]*)<").matcher(out);
         return matcher.find()
-                ? Optional.of(
-                        matcher.group(1)
-                                .replace("&apos;", "'")
-                                .replace("&quot;", "\"")
-                                .replace("&amp;", "&"))
+                ? Optional.of(matcher.group(1)
+                        .replace("&apos;", "'")
+                        .replace("&quot;", "\"")
+                        .replace("&amp;", "&"))
                 : Optional.empty();
     }
 
@@ -219,13 +198,10 @@ public record PackagePlan(
             if (matcher.matches()) {
                 // A previously removed package has only its configuration left.
                 boolean rest = matcher.group(1).equals("Purg") && matcher.group(3) == null;
-                changes.add(
-                        new Changed(
-                                matcher.group(2),
-                                rest
-                                        ? Optional.of("(configuration)")
-                                        : Optional.ofNullable(matcher.group(3)),
-                                Optional.ofNullable(matcher.group(4))));
+                changes.add(new Changed(
+                        matcher.group(2),
+                        rest ? Optional.of("(configuration)") : Optional.ofNullable(matcher.group(3)),
+                        Optional.ofNullable(matcher.group(4))));
             }
         }
         return changes;
@@ -265,22 +241,19 @@ public record PackagePlan(
             if (row.matches()) {
                 String version = row.group(3).replaceFirst("^0:", "");
                 boolean gone = heading.startsWith("Remov");
-                Optional<String> old =
-                        heading.startsWith("Install")
-                                ? Optional.empty()
-                                : Optional.ofNullable(installed.get(row.group(1)));
-                changes.add(
-                        new Changed(
-                                row.group(1),
-                                gone ? Optional.of(version) : old,
-                                gone ? Optional.empty() : Optional.of(version)));
+                Optional<String> old = heading.startsWith("Install")
+                        ? Optional.empty()
+                        : Optional.ofNullable(installed.get(row.group(1)));
+                changes.add(new Changed(
+                        row.group(1),
+                        gone ? Optional.of(version) : old,
+                        gone ? Optional.empty() : Optional.of(version)));
             }
         }
-        Set<String> listed =
-                changes.stream()
-                        .filter(change -> change.before().isPresent())
-                        .map(Changed::name)
-                        .collect(Collectors.toSet());
+        Set<String> listed = changes.stream()
+                .filter(change -> change.before().isPresent())
+                .map(Changed::name)
+                .collect(Collectors.toSet());
         replaced.stream().filter(change -> !listed.contains(change.name())).forEach(changes::add);
         return changes;
     }
@@ -291,11 +264,8 @@ public record PackagePlan(
             return Optional.empty();
         }
         int name = row.group(1) != null ? 1 : 3;
-        return Optional.of(
-                new Changed(
-                        row.group(name),
-                        Optional.of(row.group(name + 1).replaceFirst("^0:", "")),
-                        Optional.empty()));
+        return Optional.of(new Changed(
+                row.group(name), Optional.of(row.group(name + 1).replaceFirst("^0:", "")), Optional.empty()));
     }
 
     private static List<Changed> zypper(String xml) {
@@ -304,13 +274,10 @@ public record PackagePlan(
             String edition = one.getOrDefault("edition", "");
             boolean gone = one.getOrDefault("in", "").equals("to-remove");
             if (one.getOrDefault("type", one.getOrDefault("kind", "package")).equals("package")) {
-                changes.add(
-                        new Changed(
-                                one.getOrDefault("name", ""),
-                                gone
-                                        ? Optional.of(edition)
-                                        : Optional.ofNullable(one.get("edition-old")),
-                                gone ? Optional.empty() : Optional.of(edition)));
+                changes.add(new Changed(
+                        one.getOrDefault("name", ""),
+                        gone ? Optional.of(edition) : Optional.ofNullable(one.get("edition-old")),
+                        gone ? Optional.empty() : Optional.of(edition)));
             }
         }
         return changes;

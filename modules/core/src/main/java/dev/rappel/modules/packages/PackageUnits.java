@@ -43,15 +43,13 @@ public record PackageUnits(Map<String, Set<String>> owned, Set<String> active) {
     /** Applies the starts and stops of earlier tasks. */
     PackageUnits after(List<Act> earlier) {
         Set<String> predicted = new HashSet<>(active);
-        earlier.stream()
-                .flatMap(act -> act.effects(PlannedUnitState.class))
-                .forEachOrdered(planned -> {
-                    if (planned.running()) {
-                        predicted.add(planned.unit());
-                    } else {
-                        predicted.remove(planned.unit());
-                    }
-                });
+        earlier.stream().flatMap(act -> act.effects(PlannedUnitState.class)).forEachOrdered(planned -> {
+            if (planned.running()) {
+                predicted.add(planned.unit());
+            } else {
+                predicted.remove(planned.unit());
+            }
+        });
         return new PackageUnits(owned, predicted);
     }
 
@@ -61,8 +59,7 @@ public record PackageUnits(Map<String, Set<String>> owned, Set<String> active) {
         for (PackagePlan.Changed change : changes) {
             Set<String> files = owned.getOrDefault(change.name(), Set.of());
             for (String unit : active) {
-                if (change.before().isEmpty()
-                        || !(files.contains(unit) || files.contains(template(unit)))) {
+                if (change.before().isEmpty() || !(files.contains(unit) || files.contains(template(unit)))) {
                     continue;
                 }
                 if (change.after().isEmpty()) {

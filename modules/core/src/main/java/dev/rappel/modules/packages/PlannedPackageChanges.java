@@ -18,24 +18,23 @@ public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implement
         if (changes.stream().allMatch(change -> change.before().isEmpty())) {
             return Act.Kind.CREATE;
         }
-        return changes.stream().allMatch(change -> change.after().isEmpty())
-                ? Act.Kind.REMOVE
-                : Act.Kind.CHANGE;
+        return changes.stream().allMatch(change -> change.after().isEmpty()) ? Act.Kind.REMOVE : Act.Kind.CHANGE;
     }
 
     /** Returns one line per package. */
     List<String> lines() {
         boolean alike = kind() != Act.Kind.CHANGE;
-        return changes.stream().map(change -> alike ? change.plain() : change.text()).toList();
+        return changes.stream()
+                .map(change -> alike ? change.plain() : change.text())
+                .toList();
     }
 
     @Override
     public Map<String, String> details() {
         return changes.stream()
-                .collect(
-                        Collectors.toMap(
-                                PackagePlan.Changed::name,
-                                change -> change.before() + " " + change.after(),
-                                (one, other) -> one + ", " + other));
+                .collect(Collectors.toMap(
+                        PackagePlan.Changed::name,
+                        change -> change.before() + " " + change.after(),
+                        (one, other) -> one + ", " + other));
     }
 }

@@ -19,15 +19,13 @@ final class ChannelTimeout {
      *
      * @throws SocketTimeoutException if it takes too long
      */
-    static <T> T call(ByteChannel channel, Duration time, Callable<T> talk)
-            throws IOException, InterruptedException {
+    static <T> T call(ByteChannel channel, Duration time, Callable<T> talk) throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);
         Thread thread = Thread.ofVirtual().start(task);
         try (channel) {
             return task.get(Math.max(1, time.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            SocketTimeoutException late =
-                    new SocketTimeoutException("no response within " + time.toMillis() + " ms");
+            SocketTimeoutException late = new SocketTimeoutException("no response within " + time.toMillis() + " ms");
             late.initCause(e);
             throw late;
         } catch (ExecutionException e) {

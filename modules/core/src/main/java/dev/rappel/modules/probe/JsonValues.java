@@ -37,10 +37,9 @@ final class JsonValues {
             return new Value.MapValue(fields);
         }
         if (node.isArray()) {
-            return new Value.ListValue(
-                    StreamSupport.stream(node.spliterator(), false)
-                            .map(JsonValues::value)
-                            .toList());
+            return new Value.ListValue(StreamSupport.stream(node.spliterator(), false)
+                    .map(JsonValues::value)
+                    .toList());
         }
         if (node.isBoolean()) {
             return new Value.Bool(node.booleanValue());
@@ -64,8 +63,7 @@ final class JsonValues {
     private static JsonNode node(Value value) {
         return switch (value) {
             case Value.Int(long number, String _) -> JSON.numberNode(number);
-            case Value.Decimal decimal when decimal.isLongWhole() ->
-                    JSON.numberNode(new BigInteger(decimal.written()));
+            case Value.Decimal decimal when decimal.isLongWhole() -> JSON.numberNode(new BigInteger(decimal.written()));
             case Value.Decimal(double number, String _) -> JSON.numberNode(number);
             case Value.Bool(boolean truth, String _) -> JSON.booleanNode(truth);
             case Value.Nothing() -> JSON.nullNode();

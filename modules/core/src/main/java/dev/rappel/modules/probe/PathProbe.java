@@ -26,30 +26,29 @@ final class PathProbe {
      * Polls a path. $1 path, $2 whether the content matters, $3 the previous stamp, $4 the maximum
      * number of polls.
      */
-    private static final String SCRIPT =
-            """
-            i=0
-            while :; do
-              if s=$(stat -L -c %F -- "$1" 2>&1); then
-                if [ "$2" = no ]; then s=there
-                elif [ ! -r "$1" ]; then s=closed
-                elif [ -d "$1" ]; then s=folder
-                else s=$(head -c 1048576 -- "$1" | sha256sum); s=${s%% *}
-                fi
-              else
-                case $s in
-                *"Permission denied") s=hidden ;;
-                *"No such file or directory" | *"Not a directory") s=none ;;
-                *) echo "$s" >&2; exit 1 ;;
-                esac
-              fi
-              i=$((i + 1))
-              [ "$s" = "$3" ] && [ "$i" -lt "$4" ] || break
-              sleep 0.05
-            done
-            echo "stamp=$s"
-            if [ "${#s}" = 64 ]; then echo "text=$(head -c 1048576 -- "$1" | base64 -w0)"; fi
-            """;
+    private static final String SCRIPT = """
+        i=0
+        while :; do
+          if s=$(stat -L -c %F -- "$1" 2>&1); then
+            if [ "$2" = no ]; then s=there
+            elif [ ! -r "$1" ]; then s=closed
+            elif [ -d "$1" ]; then s=folder
+            else s=$(head -c 1048576 -- "$1" | sha256sum); s=${s%% *}
+            fi
+          else
+            case $s in
+            *"Permission denied") s=hidden ;;
+            *"No such file or directory" | *"Not a directory") s=none ;;
+            *) echo "$s" >&2; exit 1 ;;
+            esac
+          fi
+          i=$((i + 1))
+          [ "$s" = "$3" ] && [ "$i" -lt "$4" ] || break
+          sleep 0.05
+        done
+        echo "stamp=$s"
+        if [ "${#s}" = 64 ]; then echo "text=$(head -c 1048576 -- "$1" | base64 -w0)"; fi
+        """;
 
     private PathProbe() {}
 
@@ -71,7 +70,8 @@ final class PathProbe {
         Map<String, String> output = NameValueParser.pairs(reply);
         String stamp = output.getOrDefault("stamp", "");
         if (!reply.ok() || stamp.isEmpty()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot inspect " + args.path().orElseThrow())
+            throw Failure.of(
+                            Failure.Kind.FAILED, "cannot inspect " + args.path().orElseThrow())
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse("no output"))
                     .evidence(reply.lastLines());
         }
@@ -97,22 +97,14 @@ final class PathProbe {
         if (pattern.isEmpty()) {
             return new ProbeResult(wanted, "it exists", stamp);
         }
-        String text =
-                new String(
-                        Base64.getDecoder().decode(output.getOrDefault("text", "")),
-                        StandardCharsets.UTF_8);
+        String text = new String(Base64.getDecoder().decode(output.getOrDefault("text", "")), StandardCharsets.UTF_8);
         boolean found = pattern.get().matcher(text).find();
-        String size =
-                stamp.equals("folder")
-                        ? "it is a directory"
-                        : "it exists with "
-                                + text.length()
-                                + (text.length() == 1 ? " character" : " characters");
+        String size = stamp.equals("folder")
+                ? "it is a directory"
+                : "it exists with " + text.length() + (text.length() == 1 ? " character" : " characters");
         return new ProbeResult(
                 found == wanted,
-                stamp.equals("folder")
-                        ? size
-                        : size + (found ? ", and matches" : ", and does not match"),
+                stamp.equals("folder") ? size : size + (found ? ", and matches" : ", and does not match"),
                 stamp);
     }
 }

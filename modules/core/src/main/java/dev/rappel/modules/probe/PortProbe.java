@@ -44,23 +44,18 @@ final class PortProbe {
         return words(channel, pattern.get(), limit);
     }
 
-    private static ProbeResult words(ByteChannel channel, Pattern pattern, Duration limit)
-            throws InterruptedException {
+    private static ProbeResult words(ByteChannel channel, Pattern pattern, Duration limit) throws InterruptedException {
         ByteBuffer words = ByteBuffer.allocate(MAX_BANNER_BYTES);
         String end = "and then nothing more";
         try {
-            boolean found =
-                    ChannelTimeout.call(
-                            channel,
-                            limit,
-                            () -> {
-                                while (words.hasRemaining() && channel.read(words) >= 0) {
-                                    if (pattern.matcher(text(words)).find()) {
-                                        return true;
-                                    }
-                                }
-                                return false;
-                            });
+            boolean found = ChannelTimeout.call(channel, limit, () -> {
+                while (words.hasRemaining() && channel.read(words) >= 0) {
+                    if (pattern.matcher(text(words)).find()) {
+                        return true;
+                    }
+                }
+                return false;
+            });
             if (found) {
                 return new ProbeResult(true, "its output matches", "");
             }
@@ -75,9 +70,7 @@ final class PortProbe {
         }
         return new ProbeResult(
                 false,
-                banner.isEmpty()
-                        ? "it accepts connections but sends nothing"
-                        : "it sent \"" + first + "\" " + end,
+                banner.isEmpty() ? "it accepts connections but sends nothing" : "it sent \"" + first + "\" " + end,
                 "");
     }
 

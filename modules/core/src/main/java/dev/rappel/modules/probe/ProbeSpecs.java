@@ -8,63 +8,37 @@ import dev.rappel.engine.value.ValueType;
 public final class ProbeSpecs {
     private ProbeSpecs() {}
 
-    public static final ModuleSpec<WaitForArguments> WAIT_FOR =
-            ModuleSpec.of(
-                            "wait_for",
-                            WaitForArguments.class,
-                            """
-                            Waits until a port accepts connections or a file exists, or until the opposite. It \
-                            polls at least twenty times a second.\
-                            """,
-                            """
-                            - name: Wait for the service
-                              wait_for:
-                                port: 8080
-                                timeout: 30
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "elapsed",
-                                    ValueType.Simple.DECIMAL,
-                                    "The time waited, in seconds."),
-                            new DeclaredOutput(
-                                    "state",
-                                    ValueType.Simple.TEXT,
-                                    "The state that was waited for."));
+    public static final ModuleSpec<WaitForArguments> WAIT_FOR = ModuleSpec.of(
+                    "wait_for", WaitForArguments.class, """
+                    Waits until a port accepts connections or a file exists, or until the opposite. It \
+                    polls at least twenty times a second.\
+                    """, """
+                    - name: Wait for the service
+                      wait_for:
+                        port: 8080
+                        timeout: 30
+                    """)
+            .results(
+                    new DeclaredOutput("elapsed", ValueType.Simple.DECIMAL, "The time waited, in seconds."),
+                    new DeclaredOutput("state", ValueType.Simple.TEXT, "The state that was waited for."));
 
-    public static final ModuleSpec<UriArguments> URI =
-            ModuleSpec.of(
-                            "uri",
-                            UriArguments.class,
-                            """
-                            Sends an HTTP request and checks the response status. The request is tunneled \
-                            through the SSH connection to the task's host, so no HTTP client is needed there.\
-                            """,
-                            """
-                            - name: The service is healthy
-                              uri:
-                                url: http://127.0.0.1:8080/health
-                                return_content: true
-                              register: health
-                              until: health.status == 200
-                              retries: 20
-                              delay: 1
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "status", ValueType.Simple.INT, "The HTTP status."),
-                            new DeclaredOutput(
-                                    "content",
-                                    ValueType.Simple.TEXT,
-                                    "The response body, with `return_content`."),
-                            new DeclaredOutput(
-                                    "json",
-                                    ValueType.Simple.ANY,
-                                    "The parsed response body, if it is JSON."),
-                            new DeclaredOutput(
-                                    "url", ValueType.Simple.TEXT, "The final URL after redirects."),
-                            new DeclaredOutput(
-                                    "elapsed",
-                                    ValueType.Simple.DECIMAL,
-                                    "The duration of the request in seconds."));
+    public static final ModuleSpec<UriArguments> URI = ModuleSpec.of("uri", UriArguments.class, """
+        Sends an HTTP request and checks the response status. The request is tunneled \
+        through the SSH connection to the task's host, so no HTTP client is needed there.\
+        """, """
+        - name: The service is healthy
+          uri:
+            url: http://127.0.0.1:8080/health
+            return_content: true
+          register: health
+          until: health.status == 200
+          retries: 20
+          delay: 1
+        """)
+            .results(
+                    new DeclaredOutput("status", ValueType.Simple.INT, "The HTTP status."),
+                    new DeclaredOutput("content", ValueType.Simple.TEXT, "The response body, with `return_content`."),
+                    new DeclaredOutput("json", ValueType.Simple.ANY, "The parsed response body, if it is JSON."),
+                    new DeclaredOutput("url", ValueType.Simple.TEXT, "The final URL after redirects."),
+                    new DeclaredOutput("elapsed", ValueType.Simple.DECIMAL, "The duration of the request in seconds."));
 }

@@ -31,8 +31,7 @@ import java.util.Set;
  */
 record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
     private static final int MAX_REDIRECTS = 5;
-    private static final Set<String> SAFE_HEADERS =
-            Set.of("accept", "accept-language", "user-agent");
+    private static final Set<String> SAFE_HEADERS = Set.of("accept", "accept-language", "user-agent");
     private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
 
     /** Creates the TLS settings lazily. */
@@ -57,8 +56,7 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
      * @throws IOException with a user-facing message if there is no complete response in time
      * @throws Failure if the host cannot connect to the server
      */
-    Answered send(RequestTarget first, Request request)
-            throws Failure, IOException, InterruptedException {
+    Answered send(RequestTarget first, Request request) throws Failure, IOException, InterruptedException {
         Countdown time = new Countdown(timeout);
         RequestTarget target = first;
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
@@ -92,19 +90,14 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
         }
     }
 
-    private HttpReply sendOnce(
-            RequestTarget target, Request request, Map<String, String> headers, Countdown time)
+    private HttpReply sendOnce(RequestTarget target, Request request, Map<String, String> headers, Countdown time)
             throws Failure, IOException, InterruptedException {
         TlsSettings client = target.tls() ? tls.client() : null;
         ByteChannel raw = host.connect(target.host(), target.port(), left(time));
-        return ChannelTimeout.call(
-                raw,
-                left(time),
-                () -> {
-                    ByteChannel channel =
-                            client == null ? raw : client.over(raw, target.host(), target.port());
-                    return HttpExchange.send(channel, message(target, request, headers));
-                });
+        return ChannelTimeout.call(raw, left(time), () -> {
+            ByteChannel channel = client == null ? raw : client.over(raw, target.host(), target.port());
+            return HttpExchange.send(channel, message(target, request, headers));
+        });
     }
 
     private Duration left(Countdown time) throws SocketTimeoutException {
@@ -115,15 +108,10 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
         return left;
     }
 
-    private static FullHttpRequest message(
-            RequestTarget target, Request request, Map<String, String> headers) {
+    private static FullHttpRequest message(RequestTarget target, Request request, Map<String, String> headers) {
         ByteBuf body = Unpooled.copiedBuffer(request.body(), StandardCharsets.UTF_8);
-        FullHttpRequest message =
-                new DefaultFullHttpRequest(
-                        HttpVersion.HTTP_1_1,
-                        HttpMethod.valueOf(request.method()),
-                        target.path(),
-                        body);
+        FullHttpRequest message = new DefaultFullHttpRequest(
+                HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), target.path(), body);
         message.headers()
                 .set(HttpHeaderNames.HOST, target.authority())
                 .set(HttpHeaderNames.USER_AGENT, "rappel")

@@ -18,8 +18,7 @@ record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
      * Matches an authority, including names with {@code _}, which Docker and Windows use but {@link
      * URI} rejects.
      */
-    private static final Pattern SERVER =
-            Pattern.compile("(\\[[^]]+]|[A-Za-z0-9._-]+)(?::([0-9]{0,6}))?");
+    private static final Pattern SERVER = Pattern.compile("(\\[[^]]+]|[A-Za-z0-9._-]+)(?::([0-9]{0,6}))?");
 
     /**
      * Parses a URL.
@@ -46,9 +45,7 @@ record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
         Matcher server = SERVER.matcher(authority);
         if (!server.matches()) {
             throw new IllegalArgumentException(
-                    authority.isEmpty()
-                            ? "`url` has no host"
-                            : "`" + authority + "` is not a valid host");
+                    authority.isEmpty() ? "`url` has no host" : "`" + authority + "` is not a valid host");
         }
         String host = server.group(1);
         boolean tls = scheme.equals("https");

@@ -15,41 +15,50 @@ import java.util.Set;
 /** Arguments of {@code uri}. Names follow Ansible where the meaning is the same. */
 public record UriArguments(
         @Doc("The http or https URL, which must be reachable from the task's host.")
-                @ExampleValue("http://127.0.0.1:8080/health")
-                String url,
-        @Doc(
-                        "The HTTP method. GET and HEAD requests count as read-only and may be sent at any time, including during planning; other methods count as changes.")
-                @DefaultValue("GET")
-                @ExampleValue("POST")
-                String method,
-        @Doc("The statuses that count as success.")
-                @DefaultValue("[200]")
-                @ExampleValue("[200, 204]")
-                List<Integer> statusCode,
-        @Doc("The request body.") @ExampleValue("{drain: true}") Optional<Value> body,
+        @ExampleValue("http://127.0.0.1:8080/health")
+        String url,
+
+        @Doc("The HTTP method. GET and HEAD requests count as read-only and may be sent at any time, including"
+                + " during planning; other methods count as changes.")
+        @DefaultValue("GET")
+        @ExampleValue("POST")
+        String method,
+
+        @Doc("The statuses that count as success.") @DefaultValue("[200]") @ExampleValue("[200, 204]")
+        List<Integer> statusCode,
+
+        @Doc("The request body.") @ExampleValue("{drain: true}")
+        Optional<Value> body,
+
         @Doc("The format of the body.") @DefaultValue("raw") @ExampleValue("json")
-                BodyFormat bodyFormat,
-        @Doc("HTTP request headers.")
-                @DefaultValue("{}")
-                @ExampleValue("{Accept: application/json}")
-                Map<String, String> headers,
-        @Doc("The request timeout in seconds.") @DefaultValue("30") @ExampleValue("5") int timeout,
+        BodyFormat bodyFormat,
+
+        @Doc("HTTP request headers.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
+        Map<String, String> headers,
+
+        @Doc("The request timeout in seconds.") @DefaultValue("30") @ExampleValue("5")
+        int timeout,
+
         @Doc("Whether to include the response body in the result.") @DefaultValue("false")
-                boolean returnContent,
+        boolean returnContent,
+
         @Doc("Whether to verify the server's certificate and host name.") @DefaultValue("true")
-                boolean validateCerts,
+        boolean validateCerts,
+
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc("A local file with the CA certificates to trust.")
-                @ExampleValue("certs/ca.pem")
-                Optional<String> caPath,
+        @Doc("A local file with the CA certificates to trust.")
+        @ExampleValue("certs/ca.pem")
+        Optional<String> caPath,
+
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc("A local file with the client certificate.")
-                @ExampleValue("certs/client.pem")
-                Optional<String> clientCert,
+        @Doc("A local file with the client certificate.")
+        @ExampleValue("certs/client.pem")
+        Optional<String> clientCert,
+
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc("A local file with the client's private key. Default: `client_cert`.")
-                @ExampleValue("certs/client.key")
-                Optional<String> clientKey) {
+        @Doc("A local file with the client's private key. Default: `client_cert`.")
+        @ExampleValue("certs/client.key")
+        Optional<String> clientKey) {
 
     private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
     private static final Set<String> RESERVED_HEADERS =
@@ -59,17 +68,14 @@ public record UriArguments(
         RequestTarget.of(url);
         if (!method.matches("[A-Z]{1,20}")) {
             throw new IllegalArgumentException(
-                    "`method` must be an uppercase HTTP method such as `GET`, not `"
-                            + method
-                            + "`");
+                    "`method` must be an uppercase HTTP method such as `GET`, not `" + method + "`");
         }
         if (method.equals("CONNECT") || method.equals("TRACE")) {
             throw new IllegalArgumentException("`" + method + "` is not a supported method");
         }
         statusCode = List.copyOf(statusCode);
         if (statusCode.isEmpty() || statusCode.stream().anyMatch(s -> s < 200 || s > 599)) {
-            throw new IllegalArgumentException(
-                    "`status_code` must list one or more statuses from 200 to 599");
+            throw new IllegalArgumentException("`status_code` must list one or more statuses from 200 to 599");
         }
         for (var header : headers.entrySet()) {
             String name = header.getKey();
@@ -77,8 +83,7 @@ public record UriArguments(
                 throw new IllegalArgumentException("`" + name + "` is not a valid header");
             }
             if (RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-                throw new IllegalArgumentException(
-                        "the header `" + name + "` is managed by Rappel: remove it");
+                throw new IllegalArgumentException("the header `" + name + "` is managed by Rappel: remove it");
             }
         }
         if (timeout < 1 || timeout > 3600) {
@@ -90,8 +95,7 @@ public record UriArguments(
         if (bodyFormat == BodyFormat.RAW
                 && body.isPresent()
                 && !(body.get() instanceof Value.Scalar || body.get() instanceof Value.Secret)) {
-            throw new IllegalArgumentException(
-                    "a `body` that is a list or a map needs `body_format: json`");
+            throw new IllegalArgumentException("a `body` that is a list or a map needs `body_format: json`");
         }
     }
 

@@ -63,15 +63,11 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         if (args.statusCode().contains(state.status())) {
             return new Change.None<>();
         }
-        Act act =
-                args.isReadOnly()
-                        ? Act.quiet(Act.Kind.CHECK, subject(call), "returns " + wanted(args))
-                        : Act.quiet(Act.Kind.CHANGE, subject(call), args.method());
-        UriResult expected =
-                new UriResult(
-                        args.statusCode().getFirst(), state.result(), Optional.empty(), List.of());
-        return new Change.Some<>(
-                List.of(act), expected, Set.of("status", "content", "json", "url", "elapsed"));
+        Act act = args.isReadOnly()
+                ? Act.quiet(Act.Kind.CHECK, subject(call), "returns " + wanted(args))
+                : Act.quiet(Act.Kind.CHANGE, subject(call), args.method());
+        UriResult expected = new UriResult(args.statusCode().getFirst(), state.result(), Optional.empty(), List.of());
+        return new Change.Some<>(List.of(act), expected, Set.of("status", "content", "json", "url", "elapsed"));
     }
 
     @Override
@@ -81,12 +77,11 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         if (call.args().statusCode().contains(response.status())) {
             return response.result();
         }
-        Failure failure =
-                Failure.of(
-                        Failure.Kind.FAILED,
-                        response.status() < 0
-                                ? subject(call) + " did not respond"
-                                : subject(call) + " returned " + response.status());
+        Failure failure = Failure.of(
+                Failure.Kind.FAILED,
+                response.status() < 0
+                        ? subject(call) + " did not respond"
+                        : subject(call) + " returned " + response.status());
         throw failure.why(response.trouble().orElse("expected " + wanted(call.args())))
                 .help(
                         response.status() < 0
@@ -95,8 +90,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
                 .evidence(call.secret().isEmpty() ? response.shown() : List.of());
     }
 
-    private static UriResult ask(HostAccess host, ModuleCall<UriArguments> call)
-            throws Failure, InterruptedException {
+    private static UriResult ask(HostAccess host, ModuleCall<UriArguments> call) throws Failure, InterruptedException {
         UriArguments args = call.args();
         Countdown time = Countdown.stopwatch();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -105,12 +99,10 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         }
         headers.putAll(args.headers());
         RedirectFollower.Request request =
-                new RedirectFollower.Request(
-                        args.method(), headers, body(args), Set.copyOf(args.statusCode()));
+                new RedirectFollower.Request(args.method(), headers, body(args), Set.copyOf(args.statusCode()));
         try {
             RedirectFollower client =
-                    new RedirectFollower(
-                            host, () -> UriTls.of(call), Duration.ofSeconds(args.timeout()));
+                    new RedirectFollower(host, () -> UriTls.of(call), Duration.ofSeconds(args.timeout()));
             RedirectFollower.Answered answered = client.send(RequestTarget.of(args.url()), request);
             return UriResult.answered(answered, args, time.elapsed());
         } catch (IOException e) {
@@ -130,8 +122,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         // already.
         return switch (open) {
             case Value.Text(String text) -> text;
-            case Value _ when args.bodyFormat() == UriArguments.BodyFormat.JSON ->
-                    JsonValues.write(open);
+            case Value _ when args.bodyFormat() == UriArguments.BodyFormat.JSON -> JsonValues.write(open);
             case Value.Scalar scalar -> scalar.written();
             default -> "";
         };
@@ -146,14 +137,12 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     }
 
     @Override
-    public Undo undo(
-            UriResult before, ModuleCall<UriArguments> call, Change.Some<UriResult> change) {
+    public Undo undo(UriResult before, ModuleCall<UriArguments> call, Change.Some<UriResult> change) {
         return call.args().isReadOnly()
                 ? new Undo.Nothing()
-                : new Undo.Impossible(
-                        "the effects of a "
-                                + call.args().method()
-                                + " request are unknown, so it cannot be rolled back");
+                : new Undo.Impossible("the effects of a "
+                        + call.args().method()
+                        + " request are unknown, so it cannot be rolled back");
     }
 
     @Override

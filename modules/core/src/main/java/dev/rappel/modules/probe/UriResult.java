@@ -1,8 +1,8 @@
 package dev.rappel.modules.probe;
 
-import dev.rappel.modules.net.HttpReply;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.net.HttpReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param trouble the error, if there was no response
  * @param shown the first lines of the body, shown if the status is unexpected
  */
-public record UriResult(
-        int status, Value.MapValue result, Optional<String> trouble, List<String> shown) {
+public record UriResult(int status, Value.MapValue result, Optional<String> trouble, List<String> shown) {
     private static final int LINES = 8;
     private static final int WIDTH = 200;
 
@@ -24,8 +23,7 @@ public record UriResult(
         shown = List.copyOf(shown);
     }
 
-    static UriResult answered(
-            RedirectFollower.Answered answered, UriArguments args, Duration took) {
+    static UriResult answered(RedirectFollower.Answered answered, UriArguments args, Duration took) {
         HttpReply answer = answered.answer();
         Value json = answer.isJson() ? JsonValues.read(answer.text()) : new Value.Nothing();
         return new UriResult(
@@ -50,24 +48,18 @@ public record UriResult(
     }
 
     static UriResult noResponse(String url, String trouble, Duration took) {
-        return new UriResult(
-                -1,
-                result(-1, "", new Value.Nothing(), url, took),
-                Optional.of(trouble),
-                List.of());
+        return new UriResult(-1, result(-1, "", new Value.Nothing(), url, took), Optional.of(trouble), List.of());
     }
 
     /**
      * Restores the result of the request that this task already sent, so that it is not repeated.
      */
     static UriResult given(Value.MapValue result) {
-        long status =
-                result.fields().get("status") instanceof Value.Int whole ? whole.number() : -1;
+        long status = result.fields().get("status") instanceof Value.Int whole ? whole.number() : -1;
         return new UriResult((int) status, result, Optional.empty(), List.of());
     }
 
-    private static Value.MapValue result(
-            int status, String content, Value json, String url, Duration took) {
+    private static Value.MapValue result(int status, String content, Value json, String url, Duration took) {
         return new ResultBuilder()
                 .put("status", status)
                 .put("content", content)

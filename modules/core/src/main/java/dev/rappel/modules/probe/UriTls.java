@@ -24,8 +24,7 @@ final class UriTls {
         Optional<PemReader> clientCert = pem(call, "client_cert");
         Optional<PemReader> key = pem(call, "client_key").or(() -> clientCert);
         List<X509Certificate> none = List.of();
-        Optional<PrivateKey> secret =
-                key.isPresent() ? Optional.of(key.get().privateKey()) : Optional.empty();
+        Optional<PrivateKey> secret = key.isPresent() ? Optional.of(key.get().privateKey()) : Optional.empty();
         return TlsSettings.of(
                 trusted.isPresent() ? trusted.get().certificates() : none,
                 clientCert.isPresent() ? clientCert.get().certificates() : none,
@@ -33,8 +32,7 @@ final class UriTls {
                 call.args().validateCerts());
     }
 
-    private static Optional<PemReader> pem(ModuleCall<UriArguments> call, String argument)
-            throws Failure {
+    private static Optional<PemReader> pem(ModuleCall<UriArguments> call, String argument) throws Failure {
         FileContent content = call.contents().get(argument);
         return switch (content) {
             case null -> Optional.empty();

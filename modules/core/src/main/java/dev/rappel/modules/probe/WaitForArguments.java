@@ -15,32 +15,36 @@ import java.util.regex.PatternSyntaxException;
         required = true)
 public record WaitForArguments(
         @Doc("The host to connect to, as seen from the task's host.")
-                @DefaultValue("127.0.0.1")
-                @ExampleValue("10.0.0.7")
-                String host,
-        @Doc("A TCP port, 1 to 65535.") @ExampleValue("8080") Optional<Integer> port,
+        @DefaultValue("127.0.0.1")
+        @ExampleValue("10.0.0.7")
+        String host,
+
+        @Doc("A TCP port, 1 to 65535.") @ExampleValue("8080")
+        Optional<Integer> port,
+
         @Doc("The absolute path of a file on the task's host.") @ExampleValue("/run/app/ready")
-                Optional<String> path,
-        @Doc(
-                        "`started` or `present`: the port accepts connections, or the file exists. `stopped` or `absent`: the opposite.")
-                @DefaultValue("started")
-                State state,
-        @Doc(
-                        "A regular expression that the port's initial output or the file must match; `^` and `$` match at line boundaries. With `absent`, the file must not match.")
-                @ExampleValue("^ready")
-                Optional<String> searchRegex,
+        Optional<String> path,
+
+        @Doc("`started` or `present`: the port accepts connections, or the file exists. `stopped` or `absent`: the"
+                + " opposite.")
+        @DefaultValue("started")
+        State state,
+
+        @Doc("A regular expression that the port's initial output or the file must match; `^` and `$` match at line"
+                + " boundaries. With `absent`, the file must not match.")
+        @ExampleValue("^ready")
+        Optional<String> searchRegex,
+
         @Doc("How long to wait before the task fails, in seconds, including `delay`.")
-                @DefaultValue("300")
-                @ExampleValue("30")
-                int timeout,
-        @Doc("How long to wait before the first check, in seconds.")
-                @DefaultValue("0")
-                @ExampleValue("2")
-                int delay,
-        @Doc("The timeout for each connection attempt, in seconds.")
-                @DefaultValue("5")
-                @ExampleValue("1")
-                int connectTimeout) {
+        @DefaultValue("300")
+        @ExampleValue("30")
+        int timeout,
+
+        @Doc("How long to wait before the first check, in seconds.") @DefaultValue("0") @ExampleValue("2")
+        int delay,
+
+        @Doc("The timeout for each connection attempt, in seconds.") @DefaultValue("5") @ExampleValue("1")
+        int connectTimeout) {
 
     private static final int MAX_TIMEOUT_SECONDS = (int) Duration.ofDays(7).toSeconds();
 
@@ -52,12 +56,10 @@ public record WaitForArguments(
             throw new IllegalArgumentException("`host` must be a host name or address");
         }
         if (path.isPresent() && (!path.get().startsWith("/") || path.get().indexOf('\0') >= 0)) {
-            throw new IllegalArgumentException(
-                    "`path` must be an absolute path on the task's host");
+            throw new IllegalArgumentException("`path` must be an absolute path on the task's host");
         }
         if (timeout < 1 || timeout > MAX_TIMEOUT_SECONDS) {
-            throw new IllegalArgumentException(
-                    "`timeout` must be 1 to 604800 seconds (seven days)");
+            throw new IllegalArgumentException("`timeout` must be 1 to 604800 seconds (seven days)");
         }
         if (delay < 0 || delay >= timeout) {
             throw new IllegalArgumentException("`delay` must be less than `timeout`");
@@ -66,8 +68,7 @@ public record WaitForArguments(
             throw new IllegalArgumentException("`connect_timeout` must be greater than 0");
         }
         if (port.isPresent() && searchRegex.isPresent() && !state.wanted()) {
-            throw new IllegalArgumentException(
-                    "`search_regex` cannot match a closed port: remove it or `state`");
+            throw new IllegalArgumentException("`search_regex` cannot match a closed port: remove it or `state`");
         }
         searchRegex.ifPresent(WaitForArguments::compile);
     }

@@ -97,22 +97,16 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
             }
             if (used.toSeconds() > reportedSecond) {
                 reportedSecond = used.toSeconds();
-                host.reportProgress(
-                        "waiting until %s %s (%d/%ds): %s"
-                                .formatted(
-                                        subject(args),
-                                        describeCondition(call),
-                                        reportedSecond,
-                                        args.timeout(),
-                                        probe.seen()));
+                host.reportProgress("waiting until %s %s (%d/%ds): %s"
+                        .formatted(
+                                subject(args), describeCondition(call), reportedSecond, args.timeout(), probe.seen()));
             }
             before = probe.stamp();
             host.pause(POLL_INTERVAL);
         }
     }
 
-    private static ProbeResult look(
-            HostAccess host, WaitForArguments args, String before, Duration left)
+    private static ProbeResult look(HostAccess host, WaitForArguments args, String before, Duration left)
             throws Failure, InterruptedException {
         if (args.port().isPresent()) {
             Duration one = Duration.ofSeconds(args.connectTimeout());
@@ -133,10 +127,9 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         boolean wanted = args.state().wanted();
         boolean port = args.port().isPresent();
         if (args.searchRegex().isPresent()) {
-            String regex =
-                    call.secret().contains("search_regex")
-                            ? "the secret pattern"
-                            : "`" + args.searchRegex().get() + "`";
+            String regex = call.secret().contains("search_regex")
+                    ? "the secret pattern"
+                    : "`" + args.searchRegex().get() + "`";
             return (port ? "sends " : wanted ? "matches " : "does not match ") + regex;
         }
         if (port) {

@@ -14,22 +14,20 @@ import java.util.Set;
 /** Handles a task with {@code daemon_reload} and no unit, whose state is that of systemd itself. */
 final class DaemonReload {
     /** The paths that systemd and its standard generators read. */
-    private static final List<String> SOURCES =
-            List.of(
-                    "/etc/systemd",
-                    "/run/systemd/system",
-                    "/usr/local/lib/systemd",
-                    "/usr/lib/systemd",
-                    "/lib/systemd",
-                    "/etc/fstab",
-                    "/etc/crypttab",
-                    "/etc/init.d",
-                    "/etc/containers/systemd");
+    private static final List<String> SOURCES = List.of(
+            "/etc/systemd",
+            "/run/systemd/system",
+            "/usr/local/lib/systemd",
+            "/usr/lib/systemd",
+            "/lib/systemd",
+            "/etc/fstab",
+            "/etc/crypttab",
+            "/etc/init.d",
+            "/etc/containers/systemd");
 
     private static final String SUBJECT = "systemd";
     private static final String NEEDED = "NeedDaemonReload";
-    private static final String QUERY =
-            ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
+    private static final String QUERY = ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
     private static final Step RELOAD =
             UnitChangePlanner.run(ScriptFactory.text(DaemonReload.class, "daemon-reload.sh"));
 
@@ -44,23 +42,14 @@ final class DaemonReload {
     }
 
     private static UnitState state(boolean needed) {
-        return new UnitState(
-                "",
-                Map.of(NEEDED, needed ? "yes" : "no"),
-                false,
-                false,
-                List.of(),
-                Map.of(),
-                false);
+        return new UnitState("", Map.of(NEEDED, needed ? "yes" : "no"), false, false, List.of(), Map.of(), false);
     }
 
     static UnitState predict(UnitState observed, List<Act> earlier) {
-        boolean changed =
-                earlier.stream()
-                        .filter(act -> act.kind().changes())
-                        .map(act -> act.subject() + "/")
-                        .anyMatch(path ->
-                                SOURCES.stream().anyMatch(source -> path.startsWith(source + "/")));
+        boolean changed = earlier.stream()
+                .filter(act -> act.kind().changes())
+                .map(act -> act.subject() + "/")
+                .anyMatch(path -> SOURCES.stream().anyMatch(source -> path.startsWith(source + "/")));
         return changed ? state(true) : observed;
     }
 
@@ -72,12 +61,11 @@ final class DaemonReload {
         if (!call.args().daemonReload() || call.done().isPresent()) {
             return new Change.None<>();
         }
-        Act act =
-                Act.quiet(
-                        state.needsDaemonReload() ? Act.Kind.CHANGE : Act.Kind.CHECK,
-                        SUBJECT,
-                        UnitAction.DAEMON_RELOAD.word(),
-                        RELOAD);
+        Act act = Act.quiet(
+                state.needsDaemonReload() ? Act.Kind.CHANGE : Act.Kind.CHECK,
+                SUBJECT,
+                UnitAction.DAEMON_RELOAD.word(),
+                RELOAD);
         return new Change.Some<>(List.of(act), state(false), Set.of());
     }
 }

@@ -13,8 +13,7 @@ public final class StartLimitHelp {
      * Returns a hint if the journal shows that the start limit was hit, or else an empty string.
      */
     public static String help(String unit, List<String> journal) {
-        return journal.stream()
-                        .anyMatch(line -> line.contains("Start request repeated too quickly"))
+        return journal.stream().anyMatch(line -> line.contains("Start request repeated too quickly"))
                 ? "; it hit systemd's start limit, so to start it manually: systemctl reset-failed "
                         + unit
                         + " && systemctl start "

@@ -54,18 +54,11 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
         }
         List<Value> parameters = new ArrayList<>();
         parameters.add(new Value.Text(unit(call)));
-        call.args().dropIns().keySet().stream()
-                .sorted()
-                .forEach(n -> parameters.add(new Value.Text(n)));
-        Script script =
-                new Script(
-                                UnitQuery.OBSERVE,
-                                parameters,
-                                UnitChangePlanner.environment(call.args()),
-                                QUERY_TIMEOUT)
-                        .having(Script.Impact.NONE);
-        return new ObservationMethod.Scripted<>(
-                script, reply -> UnitStateReader.read(unit(call), reply, call));
+        call.args().dropIns().keySet().stream().sorted().forEach(n -> parameters.add(new Value.Text(n)));
+        Script script = new Script(
+                        UnitQuery.OBSERVE, parameters, UnitChangePlanner.environment(call.args()), QUERY_TIMEOUT)
+                .having(Script.Impact.NONE);
+        return new ObservationMethod.Scripted<>(script, reply -> UnitStateReader.read(unit(call), reply, call));
     }
 
     /**
@@ -73,8 +66,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
      * outdated.
      */
     @Override
-    public UnitState predict(
-            UnitState observed, ModuleCall<SystemdArguments> call, List<Act> earlier) {
+    public UnitState predict(UnitState observed, ModuleCall<SystemdArguments> call, List<Act> earlier) {
         if (call.args().name().isEmpty()) {
             return DaemonReload.predict(observed, earlier);
         }
@@ -88,26 +80,22 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
             String names = state.unit() + " " + state.get("Names");
             if (UnitFileMatcher.isFile(path, names)) {
                 if (act.kind() == Act.Kind.CREATE && !state.known()) {
-                    state =
-                            state.with("LoadState", "loaded")
-                                    .with("ActiveState", "inactive")
-                                    .with("UnitFileState", "disabled");
+                    state = state.with("LoadState", "loaded")
+                            .with("ActiveState", "inactive")
+                            .with("UnitFileState", "disabled");
                 }
                 state = withChangedUnitFile(state);
                 if (act.kind() == Act.Kind.REMOVE) {
                     state = state.with("FragmentPath", "");
                 }
-            } else if (UnitFileMatcher.isDropIn(path, names)
-                    || path.equals(state.get("SourcePath"))) {
+            } else if (UnitFileMatcher.isDropIn(path, names) || path.equals(state.get("SourcePath"))) {
                 state = withChangedUnitFile(state);
             } else if (Stream.concat(state.files().stream(), call.args().reads().stream())
                             .anyMatch(file -> file.equals(path) || redirectsPath(file, act))
                     || call.args().reads().stream().anyMatch(files -> matchesPath(files, path))) {
                 state = state.differs(true);
             } else if (running.isPresent()) {
-                state =
-                        UnitChangePlanner.after(
-                                state, running.get() ? UnitAction.START : UnitAction.STOP);
+                state = UnitChangePlanner.after(state, running.get() ? UnitAction.START : UnitAction.STOP);
             } else if (path.equals(state.unit())) {
                 state = UnitChangePlanner.after(state, act);
             } else if (PlannedUnitState.runsAfter(List.of(act), path).equals(Optional.of(false))) {
@@ -156,9 +144,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
 
     @Override
     public Change<UnitState> diff(UnitState state, ModuleCall<SystemdArguments> call) {
-        return call.args().name().isEmpty()
-                ? DaemonReload.diff(state, call)
-                : UnitChangePlanner.of(state, call);
+        return call.args().name().isEmpty() ? DaemonReload.diff(state, call) : UnitChangePlanner.of(state, call);
     }
 
     @Override
@@ -167,10 +153,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
         Countdown time = Countdown.stopwatch();
         StepRunner.run(
                 host,
-                call.args().name().map(UnitName::withType).orElse(act.subject())
-                        + ": "
-                        + act.description()
-                        + " failed",
+                call.args().name().map(UnitName::withType).orElse(act.subject()) + ": " + act.description() + " failed",
                 act.steps());
         Optional<UnitAction> verb = UnitAction.of(act);
         if (verb.isEmpty()) {
@@ -195,11 +178,8 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     @Override
-    public Undo undo(
-            UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
-        return call.args().name().isEmpty()
-                ? DaemonReload.UNDO
-                : UnitRollback.of(before, call, change);
+    public Undo undo(UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
+        return call.args().name().isEmpty() ? DaemonReload.UNDO : UnitRollback.of(before, call, change);
     }
 
     @Override
@@ -220,10 +200,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
             String restarts = state.get("NRestarts");
             return Optional.of(state.unit())
                     .filter(_ -> state.alive() || state.get("Result").equals("success"))
-                    .map(unit ->
-                            restarts.matches("[1-9][0-9]*")
-                                    ? "restart " + restarts + " of " + unit
-                                    : unit);
+                    .map(unit -> restarts.matches("[1-9][0-9]*") ? "restart " + restarts + " of " + unit : unit);
         }
         if (!isStarted(call) || !state.alive()) {
             return Optional.empty();
@@ -231,14 +208,10 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
         return Optional.of(state.get("MainPID"))
                 .filter(pid -> pid.matches("[1-9][0-9]*"))
                 .map("process "::concat)
-                .or(() ->
-                        Optional.of(state.get("InvocationID"))
-                                .filter(id -> id.length() > INVOCATION_ID_DIGITS)
-                                .map(id ->
-                                        state.unit()
-                                                + " "
-                                                + id.substring(0, INVOCATION_ID_DIGITS)
-                                                + failedDependents(state)));
+                .or(() -> Optional.of(state.get("InvocationID"))
+                        .filter(id -> id.length() > INVOCATION_ID_DIGITS)
+                        .map(id ->
+                                state.unit() + " " + id.substring(0, INVOCATION_ID_DIGITS) + failedDependents(state)));
     }
 
     /** Lists the failed dependents, which do the actual work of a unit that only groups others. */

@@ -47,28 +47,21 @@ final class UnitChangePlanner {
         boolean unmasks = args.masked().equals(Optional.of(false));
         if (state.get("LoadState").equals("masked") && starts && !unmasks) {
             return new Change.Blocked<>(
-                    state.unit() + " is masked",
-                    "set `masked: false` to allow it to run",
-                    Change.Lifted.BY_ACTS);
+                    state.unit() + " is masked", "set `masked: false` to allow it to run", Change.Lifted.BY_ACTS);
         }
-        boolean wanted =
-                starts || args.enabled().equals(Optional.of(true)) || !args.dropIns().isEmpty();
+        boolean wanted = starts
+                || args.enabled().equals(Optional.of(true))
+                || !args.dropIns().isEmpty();
         if (wanted && state.get("LoadState").equals("bad-setting")) {
             String errors = state.get(BAD).replace("|", "; ");
             return new Change.Blocked<>(
                     "systemd rejects " + state.unit() + (errors.isEmpty() ? "" : ": " + errors),
-                    "correct the unit; `systemd-analyze verify "
-                            + state.unit()
-                            + "` shows the details",
+                    "correct the unit; `systemd-analyze verify " + state.unit() + "` shows the details",
                     Change.Lifted.BY_ACTS);
         }
         if (wanted && !state.known() && !state.get("LoadState").equals("masked")) {
             return new Change.Blocked<>(
-                    "the host has no unit "
-                            + state.unit()
-                            + " that systemd can load ("
-                            + state.get("LoadState")
-                            + ")",
+                    "the host has no unit " + state.unit() + " that systemd can load (" + state.get("LoadState") + ")",
                     "install the unit in an earlier task, or correct its name",
                     Change.Lifted.BY_ACTS);
         }
@@ -96,9 +89,8 @@ final class UnitChangePlanner {
                     "remove `enabled`, or add an [Install] section to the unit",
                     Change.Lifted.BY_ACTS);
         }
-        boolean masks =
-                args.masked().equals(Optional.of(true))
-                        && !state.get("UnitFileState").startsWith("masked");
+        boolean masks = args.masked().equals(Optional.of(true))
+                && !state.get("UnitFileState").startsWith("masked");
         if (masks && state.get("FragmentPath").startsWith(ADMIN_UNIT_DIRECTORY)) {
             return new Change.Blocked<>(
                     state.unit() + " cannot be masked: the mask would overwrite its unit file",
@@ -120,17 +112,12 @@ final class UnitChangePlanner {
                 dropIns = true;
             }
         }
-        boolean outdated =
-                args.wants(SystemdArguments.State.STARTED) && (state.differs() || dropIns);
+        boolean outdated = args.wants(SystemdArguments.State.STARTED) && (state.differs() || dropIns);
         boolean restart = (state.active() || state.starting()) && (forcesRestart || outdated);
         if (restart && !state.get(SERVED).isEmpty()) {
             return new Change.Blocked<>(
-                    "systemd cannot restart a socket while its service "
-                            + state.get(SERVED)
-                            + " is running",
-                    "stop "
-                            + state.get(SERVED)
-                            + " in an earlier task, and start it in a later one",
+                    "systemd cannot restart a socket while its service " + state.get(SERVED) + " is running",
+                    "stop " + state.get(SERVED) + " in an earlier task, and start it in a later one",
                     Change.Lifted.BY_ACTS);
         }
         boolean start = starts && !state.active() && !restart && !ran(state, call);
@@ -155,11 +142,10 @@ final class UnitChangePlanner {
                     Change.Lifted.BY_ACTS);
         }
         boolean daemonReload = dropIns || state.needsDaemonReload();
-        boolean reload =
-                args.wants(SystemdArguments.State.RELOADED)
-                        && state.active()
-                        && !hasStarted(call)
-                        && !UnitReload.isDone(call);
+        boolean reload = args.wants(SystemdArguments.State.RELOADED)
+                && state.active()
+                && !hasStarted(call)
+                && !UnitReload.isDone(call);
         // Files that systemd has not loaded yet may add ExecReload.
         if (reload && !daemonReload && state.get(UnitReload.CAN_RELOAD).equals("no")) {
             return new Change.Blocked<>(
@@ -180,12 +166,10 @@ final class UnitChangePlanner {
         if (restart) {
             acts.add(disrupting(state, UnitAction.RESTART, Disruption.Extent.TEMPORARY));
         } else if (start) {
-            acts.add(
-                    act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ENQUEUE_JOB)
-                            .declaring(
-                                    List.of(
-                                            new ServiceStart(new Disruption.Unit(state.unit())),
-                                            new PlannedUnitState(state.id(), true))));
+            acts.add(act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ENQUEUE_JOB)
+                    .declaring(List.of(
+                            new ServiceStart(new Disruption.Unit(state.unit())),
+                            new PlannedUnitState(state.id(), true))));
         } else if (reload) {
             acts.add(UnitReload.act(state, args));
         } else if (stops) {
@@ -201,8 +185,7 @@ final class UnitChangePlanner {
         for (Act act : acts) {
             expected = after(expected, act);
         }
-        return new Change.Some<>(
-                acts, expected, restart || start ? SystemdModule.unknownUntilStarted() : Set.of());
+        return new Change.Some<>(acts, expected, restart || start ? SystemdModule.unknownUntilStarted() : Set.of());
     }
 
     /**
@@ -218,8 +201,7 @@ final class UnitChangePlanner {
     /** Whether this task has started or restarted the unit. */
     private static boolean hasStarted(ModuleCall<SystemdArguments> call) {
         return call.done()
-                .filter(d ->
-                        d.fields().containsKey("started") || d.fields().containsKey("restarted"))
+                .filter(d -> d.fields().containsKey("started") || d.fields().containsKey("restarted"))
                 .isPresent();
     }
 
@@ -240,25 +222,17 @@ final class UnitChangePlanner {
     static UnitState after(UnitState state, UnitAction verb) {
         return switch (verb) {
             case START ->
-                    state.with("ActiveState", "active")
-                            .with("NeedDaemonReload", "no")
-                            .differs(false);
+                state.with("ActiveState", "active")
+                        .with("NeedDaemonReload", "no")
+                        .differs(false);
             case RESTART -> {
                 UnitState now = state.with("NeedDaemonReload", "no").differs(false);
                 yield new UnitState(
-                        now.unit(),
-                        now.properties(),
-                        false,
-                        now.hidden(),
-                        now.files(),
-                        now.dropIns(),
-                        true);
+                        now.unit(), now.properties(), false, now.hidden(), now.files(), now.dropIns(), true);
             }
             case RELOAD -> state;
             case STOP ->
-                    state.with("ActiveState", "inactive")
-                            .with("SubState", "dead")
-                            .with("MainPID", "0");
+                state.with("ActiveState", "inactive").with("SubState", "dead").with("MainPID", "0");
             case ENABLE -> state.with("UnitFileState", "enabled");
             case DISABLE, UNMASK -> state.with("UnitFileState", "disabled");
             case MASK -> state.with("UnitFileState", "masked");
@@ -267,26 +241,18 @@ final class UnitChangePlanner {
     }
 
     private static Act dropIn(
-            UnitState state,
-            ModuleCall<SystemdArguments> call,
-            String name,
-            String old,
-            String text,
-            boolean there) {
+            UnitState state, ModuleCall<SystemdArguments> call, String name, String old, String text, boolean there) {
         return new Act(
                 there ? Act.Kind.CHANGE : Act.Kind.CREATE,
                 "/etc/systemd/system/" + state.unit() + ".d/" + name,
                 there ? "content" : "new, 0644, root:root",
-                Optional.of(
-                        new Act.Difference(
-                                call.text("drop_ins", old), call.text("drop_ins", text))),
+                Optional.of(new Act.Difference(call.text("drop_ins", old), call.text("drop_ins", text))),
                 false,
-                List.of(
-                        run(
-                                UnitScripts.DROP_IN,
-                                new Value.Text(state.unit()),
-                                new Value.Text(name),
-                                call.text("drop_ins", text))));
+                List.of(run(
+                        UnitScripts.DROP_IN,
+                        new Value.Text(state.unit()),
+                        new Value.Text(name),
+                        call.text("drop_ins", text))));
     }
 
     private static Act file(UnitState state, UnitAction verb) {
@@ -309,16 +275,12 @@ final class UnitChangePlanner {
                         verb.word() + DependentUnits.describe(state.dependents()),
                         Optional.empty(),
                         true,
-                        List.of(
-                                run(
-                                        UnitScripts.ENQUEUE_JOB,
-                                        new Value.Text(state.unit()),
-                                        new Value.Text(verb.word()))))
-                .having(
-                        List.of(
-                                verb,
-                                new Disruption(new Disruption.Unit(state.unit()), extent),
-                                new PlannedUnitState(state.id(), verb != UnitAction.STOP)));
+                        List.of(run(
+                                UnitScripts.ENQUEUE_JOB, new Value.Text(state.unit()), new Value.Text(verb.word()))))
+                .having(List.of(
+                        verb,
+                        new Disruption(new Disruption.Unit(state.unit()), extent),
+                        new PlannedUnitState(state.id(), verb != UnitAction.STOP)));
     }
 
     static Step run(String script, Value... parameters) {

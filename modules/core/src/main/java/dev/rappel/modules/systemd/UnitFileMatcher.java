@@ -18,8 +18,7 @@ final class UnitFileMatcher {
      * Whether the path is a drop-in for one of the units, its template, or all units of its type.
      */
     static boolean isDropIn(String path, String units) {
-        return Stream.concat(
-                        names(units), names(units).map(n -> n.substring(n.lastIndexOf('.') + 1)))
+        return Stream.concat(names(units), names(units).map(n -> n.substring(n.lastIndexOf('.') + 1)))
                 .anyMatch(name -> path.contains(UNIT_DIRECTORY + name + ".d/"));
     }
 

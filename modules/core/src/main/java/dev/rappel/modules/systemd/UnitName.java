@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 public final class UnitName {
     private static final Pattern VALID = Pattern.compile("[A-Za-z0-9:_.@\\\\-]{1,255}");
     private static final Pattern WITH_TYPE =
-            Pattern.compile(
-                    ".*\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)");
+            Pattern.compile(".*\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)");
 
     private UnitName() {}
 

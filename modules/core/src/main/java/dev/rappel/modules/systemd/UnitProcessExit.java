@@ -32,10 +32,9 @@ record UnitProcessExit(Part process, boolean killed, String status) {
      * Matches systemd's locale-independent journal messages for starts and process exits. Versions
      * before 240 omit a comma.
      */
-    private static final Pattern LOGGED =
-            Pattern.compile(
-                    "^Start(?:ing|ed) |(Main|Control) process exited, code=(exited|killed|dumped),? status=([0-9]+)",
-                    Pattern.MULTILINE);
+    private static final Pattern LOGGED = Pattern.compile(
+            "^Start(?:ing|ed) |(Main|Control) process exited, code=(exited|killed|dumped),? status=([0-9]+)",
+            Pattern.MULTILINE);
 
     /**
      * Returns the last exit in a unit's journal. Ignores cleanup commands such as {@code
@@ -52,12 +51,10 @@ record UnitProcessExit(Part process, boolean killed, String status) {
             } else if (started && exit.group(1).equals("Control")) {
                 continue;
             }
-            last =
-                    Optional.of(
-                            new UnitProcessExit(
-                                    exit.group(1).equals("Main") ? Part.MAIN : Part.CONTROL,
-                                    !exit.group(2).equals("exited"),
-                                    exit.group(3)));
+            last = Optional.of(new UnitProcessExit(
+                    exit.group(1).equals("Main") ? Part.MAIN : Part.CONTROL,
+                    !exit.group(2).equals("exited"),
+                    exit.group(3)));
         }
         return last;
     }
@@ -70,20 +67,15 @@ record UnitProcessExit(Part process, boolean killed, String status) {
         String code = properties.getOrDefault("ExecMainCode", "0");
         // CLD_EXITED, CLD_KILLED and CLD_DUMPED of waitid(2).
         return List.of("1", "2", "3").contains(code)
-                ? Optional.of(
-                        new UnitProcessExit(
-                                Part.MAIN,
-                                !code.equals("1"),
-                                properties.getOrDefault("ExecMainStatus", "0")))
+                ? Optional.of(new UnitProcessExit(
+                        Part.MAIN, !code.equals("1"), properties.getOrDefault("ExecMainStatus", "0")))
                 : Optional.empty();
     }
 
     /** Parses a description of the main process's exit, such as {@code exited 3}. */
     static UnitProcessExit of(String description) {
         return new UnitProcessExit(
-                Part.MAIN,
-                !description.startsWith("exited"),
-                description.substring(description.lastIndexOf(' ') + 1));
+                Part.MAIN, !description.startsWith("exited"), description.substring(description.lastIndexOf(' ') + 1));
     }
 
     @Override

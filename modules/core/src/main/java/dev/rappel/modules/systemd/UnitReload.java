@@ -28,17 +28,10 @@ final class UnitReload {
 
     /** A reload counts as a disruption because it can kill the process: etcd exits on SIGHUP. */
     static Act act(UnitState state, SystemdArguments args) {
-        return Act.quiet(
-                        Act.Kind.INTERRUPT,
-                        state.unit(),
-                        UnitAction.RELOAD.word(),
-                        step(state, args, "reload"))
-                .declaring(
-                        List.of(
-                                UnitAction.RELOAD,
-                                new Disruption(
-                                        new Disruption.Unit(state.unit()),
-                                        Disruption.Extent.TEMPORARY)));
+        return Act.quiet(Act.Kind.INTERRUPT, state.unit(), UnitAction.RELOAD.word(), step(state, args, "reload"))
+                .declaring(List.of(
+                        UnitAction.RELOAD,
+                        new Disruption(new Disruption.Unit(state.unit()), Disruption.Extent.TEMPORARY)));
     }
 
     static Step undo(UnitState before, SystemdArguments args) {
@@ -47,7 +40,6 @@ final class UnitReload {
 
     private static Step step(UnitState state, SystemdArguments args, String mode) {
         Duration deadline = args.deadline().orElseGet(() -> UnitTimeouts.of(state.properties()));
-        return new Step.Run(
-                Script.of(SCRIPT, deadline, new Value.Text(state.unit()), new Value.Text(mode)));
+        return new Step.Run(Script.of(SCRIPT, deadline, new Value.Text(state.unit()), new Value.Text(mode)));
     }
 }

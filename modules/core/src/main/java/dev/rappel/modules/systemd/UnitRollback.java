@@ -25,8 +25,7 @@ final class UnitRollback {
 
     private UnitRollback() {}
 
-    static Undo of(
-            UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
+    static Undo of(UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
         Value unit = new Value.Text(before.unit());
         List<Step> steps = new ArrayList<>();
         List<Step> cleanup = new ArrayList<>();
@@ -46,34 +45,24 @@ final class UnitRollback {
                         old == null
                                 ? UnitChangePlanner.run(UnitScripts.NO_DROP_IN, unit, file, written)
                                 : UnitChangePlanner.run(
-                                        UnitScripts.DROP_IN,
-                                        unit,
-                                        file,
-                                        call.text("drop_ins", old),
-                                        written));
+                                        UnitScripts.DROP_IN, unit, file, call.text("drop_ins", old), written));
             }
         }
-        if (change.acts().stream()
-                .flatMap(act -> act.effects(UnitAction.class))
-                .anyMatch(UnitAction.RELOAD::equals)) {
+        if (change.acts().stream().flatMap(act -> act.effects(UnitAction.class)).anyMatch(UnitAction.RELOAD::equals)) {
             return new Undo.Steps(steps, List.of(UnitReload.undo(before, call.args())), cleanup);
         }
-        boolean runs =
-                !before.isRunningOneshot()
-                        && change.acts().stream().anyMatch(UnitChangePlanner::affectsProcess);
-        Step then =
-                runs
-                        ? new Step.Run(
-                                new Script(
-                                        UnitScripts.RESTORE_RUN_STATE,
-                                        List.of(
-                                                unit,
-                                                new Value.Text(invocationId(before)),
-                                                new Value.Text(before.differs() ? "other" : "same"),
-                                                new Value.Text(before.get("ActiveState"))),
-                                        UnitChangePlanner.environment(call.args()),
-                                        startTimeout(before, call.args().deadline())))
-                        : UnitChangePlanner.run(UnitScripts.RELOAD);
+        boolean runs = !before.isRunningOneshot() && change.acts().stream().anyMatch(UnitChangePlanner::affectsProcess);
+        Step then = runs
+                ? new Step.Run(new Script(
+                        UnitScripts.RESTORE_RUN_STATE,
+                        List.of(
+                                unit,
+                                new Value.Text(invocationId(before)),
+                                new Value.Text(before.differs() ? "other" : "same"),
+                                new Value.Text(before.get("ActiveState"))),
+                        UnitChangePlanner.environment(call.args()),
+                        startTimeout(before, call.args().deadline())))
+                : UnitChangePlanner.run(UnitScripts.RELOAD);
         return new Undo.Steps(steps, List.of(then), cleanup);
     }
 

@@ -120,8 +120,7 @@ public record UnitState(
     }
 
     static boolean underWay(Map<String, String> properties) {
-        return List.of("activating", "deactivating", "reloading")
-                        .contains(properties.getOrDefault("ActiveState", ""))
+        return List.of("activating", "deactivating", "reloading").contains(properties.getOrDefault("ActiveState", ""))
                 || properties.getOrDefault("Job", "").matches("[1-9][0-9]*");
     }
 

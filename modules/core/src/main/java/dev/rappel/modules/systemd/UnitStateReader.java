@@ -19,18 +19,14 @@ final class UnitStateReader {
     /** The precision of the kernel's file times and uptime, in seconds. */
     private static final double CLOCK_TOLERANCE = 0.05;
 
-    private static final Pattern TIME =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{1,9}");
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{1,9}");
 
     private UnitStateReader() {}
 
-    static UnitState read(String unit, ScriptResult reply, ModuleCall<SystemdArguments> call)
-            throws Failure {
+    static UnitState read(String unit, ScriptResult reply, ModuleCall<SystemdArguments> call) throws Failure {
         Map<String, String> output = NameValueParser.pairs(reply);
         if (!reply.ok() || !output.containsKey("LoadState")) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "cannot read the state of " + unit + " from systemd")
+            throw Failure.of(Failure.Kind.FAILED, "cannot read the state of " + unit + " from systemd")
                     .why("the script exited with status " + reply.status())
                     .evidence(reply.lastLines());
         }
@@ -49,9 +45,7 @@ final class UnitStateReader {
             } else if (line.getKey().startsWith("dropin:")) {
                 dropIns.put(
                         line.getKey().substring("dropin:".length()),
-                        new String(
-                                Base64.getDecoder().decode(line.getValue()),
-                                StandardCharsets.UTF_8));
+                        new String(Base64.getDecoder().decode(line.getValue()), StandardCharsets.UTF_8));
             } else {
                 if (line.getKey().startsWith(UnitState.RESOLVED_PATH_PREFIX)) {
                     files.add(line.getKey().substring(UnitState.RESOLVED_PATH_PREFIX.length()));
@@ -66,19 +60,12 @@ final class UnitStateReader {
         String note = output.getOrDefault("note", "");
         String invocation = output.getOrDefault("InvocationID", "");
         boolean noted = !invocation.isEmpty() && note.startsWith(invocation + " ");
-        boolean differs =
-                noted
-                        ? exe || !note.endsWith(" " + output.getOrDefault("print", "?"))
-                        : exe || newer || "yes".equals(output.get("NeedDaemonReload"));
-        boolean restarted = call.done().map(d -> d.fields().containsKey("restarted")).orElse(false);
-        return new UnitState(
-                unit,
-                properties,
-                differs,
-                "hidden".equals(output.get("exe")),
-                files,
-                dropIns,
-                restarted);
+        boolean differs = noted
+                ? exe || !note.endsWith(" " + output.getOrDefault("print", "?"))
+                : exe || newer || "yes".equals(output.get("NeedDaemonReload"));
+        boolean restarted =
+                call.done().map(d -> d.fields().containsKey("restarted")).orElse(false);
+        return new UnitState(unit, properties, differs, "hidden".equals(output.get("exe")), files, dropIns, restarted);
     }
 
     /**

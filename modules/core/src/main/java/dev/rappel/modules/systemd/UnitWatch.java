@@ -21,8 +21,7 @@ final class UnitWatch {
     private static final String REQUIRES = "requires";
 
     /** systemd's timeout message, which older versions capitalize. */
-    private static final Pattern TIMED_OUT =
-            Pattern.compile("[Ss]tart(-pre|-post)? operation timed out");
+    private static final Pattern TIMED_OUT = Pattern.compile("[Ss]tart(-pre|-post)? operation timed out");
 
     private UnitWatch() {}
 
@@ -36,13 +35,11 @@ final class UnitWatch {
             throws Failure, InterruptedException {
         String unit = UnitChangePlanner.unit(args);
         while (true) {
-            ScriptResult reply =
-                    host.run(
-                            new Script(
-                                    UnitScripts.WATCH,
-                                    List.of(new Value.Text(unit), new Value.Text(wanted)),
-                                    UnitChangePlanner.environment(args),
-                                    POLL_TIMEOUT));
+            ScriptResult reply = host.run(new Script(
+                    UnitScripts.WATCH,
+                    List.of(new Value.Text(unit), new Value.Text(wanted)),
+                    UnitChangePlanner.environment(args),
+                    POLL_TIMEOUT));
             Duration elapsed = time.elapsed();
             Map<String, String> properties = NameValueParser.pairs(reply);
             if (hasReached(host, unit, wanted, properties, elapsed)) {
@@ -52,22 +49,13 @@ final class UnitWatch {
             if (elapsed.compareTo(deadline) > 0) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
-                                unit
-                                        + " is not "
-                                        + wanted
-                                        + " after "
-                                        + DurationText.print(deadline))
+                                unit + " is not " + wanted + " after " + DurationText.print(deadline))
                         .why("it is " + describeState(properties))
                         .help("raise `deadline`, or check its journal")
                         .evidence(journal(host, unit, elapsed));
             }
-            host.reportProgress(
-                    "%s is %s (%s/%ss)"
-                            .formatted(
-                                    unit,
-                                    describeState(properties),
-                                    elapsed.toSeconds(),
-                                    deadline.toSeconds()));
+            host.reportProgress("%s is %s (%s/%ss)"
+                    .formatted(unit, describeState(properties), elapsed.toSeconds(), deadline.toSeconds()));
         }
     }
 
@@ -85,8 +73,7 @@ final class UnitWatch {
      * those has either extended its timeout, as databases do during log replay, or is waiting for
      * another unit.
      */
-    static Duration deadline(
-            SystemdArguments args, Map<String, String> properties, Duration elapsed) {
+    static Duration deadline(SystemdArguments args, Map<String, String> properties, Duration elapsed) {
         Duration own = UnitTimeouts.of(properties);
         boolean goesOn = elapsed.compareTo(own) > 0 && UnitState.underWay(properties);
         return args.deadline().orElse(goesOn ? UnitTimeouts.LONG : own);
@@ -94,11 +81,7 @@ final class UnitWatch {
 
     /** Whether the unit has reached the desired state. Fails if it never will. */
     private static boolean hasReached(
-            HostAccess host,
-            String unit,
-            String wanted,
-            Map<String, String> properties,
-            Duration elapsed)
+            HostAccess host, String unit, String wanted, Map<String, String> properties, Duration elapsed)
             throws Failure, InterruptedException {
         String state = properties.getOrDefault("ActiveState", "unknown");
         String end = properties.getOrDefault("end", "");
@@ -129,14 +112,11 @@ final class UnitWatch {
      *
      * @param failed their space-separated names
      */
-    private static void checkDependents(
-            HostAccess host, String unit, String failed, Duration elapsed)
+    private static void checkDependents(HostAccess host, String unit, String failed, Duration elapsed)
             throws Failure, InterruptedException {
         if (!failed.isBlank()) {
             String first = failed.split(" ", 2)[0];
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            failed.replace(" ", ", ") + " failed when " + unit + " was started")
+            throw Failure.of(Failure.Kind.FAILED, failed.replace(" ", ", ") + " failed when " + unit + " was started")
                     .why(unit + " is active, but its dependent units are not")
                     .help("journalctl -u " + first)
                     .evidence(journal(host, first, elapsed));
@@ -147,15 +127,9 @@ final class UnitWatch {
     private static void checkStarted(HostAccess host, String unit, Duration elapsed)
             throws Failure, InterruptedException {
         Value since = new Value.Int(elapsed.toSeconds() + 2);
-        String reason =
-                host.run(
-                                Script.of(
-                                        UnitScripts.NOT_STARTED,
-                                        POLL_TIMEOUT,
-                                        new Value.Text(unit),
-                                        since))
-                        .out()
-                        .strip();
+        String reason = host.run(Script.of(UnitScripts.NOT_STARTED, POLL_TIMEOUT, new Value.Text(unit), since))
+                .out()
+                .strip();
         if (reason.isEmpty()) {
             return;
         }
@@ -169,27 +143,23 @@ final class UnitWatch {
                 .help("satisfy the condition in an earlier task, or remove it from the unit");
     }
 
-    private static Failure failed(
-            HostAccess host, String unit, Map<String, String> properties, Duration elapsed)
+    private static Failure failed(HostAccess host, String unit, Map<String, String> properties, Duration elapsed)
             throws Failure, InterruptedException {
         List<String> journal = journal(host, unit, elapsed);
         if ("timeout".equals(properties.get("Result"))
                 || journal.stream().anyMatch(line -> TIMED_OUT.matcher(line).find())) {
             String given = properties.getOrDefault("TimeoutStartUSec", "");
             throw Failure.of(Failure.Kind.FAILED, unit + " did not start in time")
-                    .why(
-                            "systemd stopped it after its TimeoutStartSec"
-                                    + (given.isEmpty() ? "" : ", " + given))
+                    .why("systemd stopped it after its TimeoutStartSec" + (given.isEmpty() ? "" : ", " + given))
                     .help(
                             "journalctl -u %s shows what it waited for; if it only needs more time, raise TimeoutStartSec in the unit or with `drop_ins`"
                                     .formatted(unit))
                     .evidence(journal);
         }
         // If systemd has already restarted it, only the journal records the exit.
-        UnitProcessExit exit =
-                UnitProcessExit.last(journal)
-                        .or(() -> UnitProcessExit.of(properties))
-                        .orElse(new UnitProcessExit(UnitProcessExit.Part.MAIN, false, "0"));
+        UnitProcessExit exit = UnitProcessExit.last(journal)
+                .or(() -> UnitProcessExit.of(properties))
+                .orElse(new UnitProcessExit(UnitProcessExit.Part.MAIN, false, "0"));
         boolean unrunnable = !exit.killed() && exit.status().equals("203");
         String how = exit + (unrunnable ? ": " + unrunnable(journal) : "");
         return Failure.of(Failure.Kind.FAILED, unit + " does not stay up")
@@ -201,9 +171,7 @@ final class UnitWatch {
     /** Returns systemd's message about a binary that it could not execute. */
     private static String unrunnable(List<String> journal) {
         return journal.stream()
-                .filter(line ->
-                        line.contains("Failed to locate executable")
-                                || line.contains("Failed at step EXEC"))
+                .filter(line -> line.contains("Failed to locate executable") || line.contains("Failed at step EXEC"))
                 .map(line -> line.replaceFirst("^\\S+: ", ""))
                 .findFirst()
                 .orElse("systemd cannot run it");
@@ -211,12 +179,11 @@ final class UnitWatch {
 
     private static List<String> journal(HostAccess host, String unit, Duration elapsed)
             throws Failure, InterruptedException {
-        return host.run(
-                        Script.of(
-                                UnitScripts.JOURNAL,
-                                POLL_TIMEOUT,
-                                new Value.Text(unit),
-                                new Value.Int(elapsed.toSeconds() + 2)))
+        return host.run(Script.of(
+                        UnitScripts.JOURNAL,
+                        POLL_TIMEOUT,
+                        new Value.Text(unit),
+                        new Value.Int(elapsed.toSeconds() + 2)))
                 .lastLines();
     }
 }

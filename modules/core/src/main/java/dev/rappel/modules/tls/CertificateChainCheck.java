@@ -41,19 +41,13 @@ public final class CertificateChainCheck {
             // Anchor by name and key only, as Go does. With a full certificate, Java requires an
             // X.509 v1 CA to
             // outlive what it signed, and a renewed CA to keep its serial number.
-            PKIXBuilderParameters parameters =
-                    new PKIXBuilderParameters(
-                            authorities.stream()
-                                    .map(a ->
-                                            new TrustAnchor(
-                                                    a.getSubjectX500Principal(),
-                                                    a.getPublicKey(),
-                                                    null))
-                                    .collect(Collectors.toSet()),
-                            wanted);
+            PKIXBuilderParameters parameters = new PKIXBuilderParameters(
+                    authorities.stream()
+                            .map(a -> new TrustAnchor(a.getSubjectX500Principal(), a.getPublicKey(), null))
+                            .collect(Collectors.toSet()),
+                    wanted);
             parameters.setRevocationEnabled(false);
-            parameters.addCertStore(
-                    CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+            parameters.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
             var _ = CertPathBuilder.getInstance("PKIX").build(parameters);
             return true;
         } catch (GeneralSecurityException refused) {
@@ -65,11 +59,12 @@ public final class CertificateChainCheck {
      * Like {@link #of(List, Collection)}, but every certificate in the path must permit the
      * extended key usage, as Go requires.
      */
-    public static boolean of(
-            List<X509Certificate> chain, Collection<X509Certificate> trusted, String usage) {
+    public static boolean of(List<X509Certificate> chain, Collection<X509Certificate> trusted, String usage) {
         return permits(chain.getFirst(), usage)
                 && of(
-                        chain.stream().filter(certificate -> permits(certificate, usage)).toList(),
+                        chain.stream()
+                                .filter(certificate -> permits(certificate, usage))
+                                .toList(),
                         trusted.stream().filter(ca -> permits(ca, usage)).toList());
     }
 

@@ -22,20 +22,15 @@ public record ExpiringCertificate(String file, String subject, Instant end, bool
      * period. Ignores one that is superseded by a later certificate with the same subject, as in a
      * CA bundle.
      */
-    public static Optional<ExpiringCertificate> of(PemReader file, Instant now, Duration within)
-            throws Failure {
+    public static Optional<ExpiringCertificate> of(PemReader file, Instant now, Duration within) throws Failure {
         List<X509Certificate> all = file.certificates();
         Instant limit = now.plus(within);
         return all.stream()
                 .filter(c -> end(c).isBefore(limit))
                 .filter(c -> all.stream().noneMatch(other -> replaces(other, c)))
                 .min(Comparator.comparing(ExpiringCertificate::end))
-                .map(c ->
-                        new ExpiringCertificate(
-                                file.name(),
-                                c.getSubjectX500Principal().getName(),
-                                end(c),
-                                end(c).isBefore(now)));
+                .map(c -> new ExpiringCertificate(
+                        file.name(), c.getSubjectX500Principal().getName(), end(c), end(c).isBefore(now)));
     }
 
     private static Instant end(X509Certificate certificate) {
@@ -43,8 +38,7 @@ public record ExpiringCertificate(String file, String subject, Instant end, bool
     }
 
     private static boolean replaces(X509Certificate other, X509Certificate old) {
-        return end(other).isAfter(end(old))
-                && other.getSubjectX500Principal().equals(old.getSubjectX500Principal());
+        return end(other).isAfter(end(old)) && other.getSubjectX500Principal().equals(old.getSubjectX500Principal());
     }
 
     @Override

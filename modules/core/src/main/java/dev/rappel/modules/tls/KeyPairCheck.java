@@ -17,12 +17,11 @@ public final class KeyPairCheck {
         if (!kind.equals(key.getAlgorithm())) {
             return false;
         }
-        String algorithm =
-                switch (kind) {
-                    case "RSA" -> "SHA256withRSA";
-                    case "EC" -> "SHA256withECDSA";
-                    default -> kind;
-                };
+        String algorithm = switch (kind) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> kind;
+        };
         byte[] signed;
         try {
             Signature signature = Signature.getInstance(algorithm);

@@ -44,15 +44,12 @@ public record PemReader(String name, String text) {
     /** Returns all certificates; fails if there are none. */
     public List<X509Certificate> certificates() throws Failure {
         try {
-            List<X509Certificate> found =
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(
-                                    new ByteArrayInputStream(
-                                            certificateBlocks()
-                                                    .getBytes(StandardCharsets.ISO_8859_1)))
-                            .stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
+            List<X509Certificate> found = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(
+                            new ByteArrayInputStream(certificateBlocks().getBytes(StandardCharsets.ISO_8859_1)))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
             if (found.isEmpty()) {
                 throw unusable("it contains no certificate");
             }
@@ -66,12 +63,11 @@ public record PemReader(String name, String text) {
      * Returns only the certificate blocks. Go skips other blocks, such as a key, but Java does not.
      */
     private String certificateBlocks() {
-        String blocks =
-                CERTIFICATE
-                        .matcher(text)
-                        .results()
-                        .map(block -> block.group() + "\n")
-                        .collect(Collectors.joining());
+        String blocks = CERTIFICATE
+                .matcher(text)
+                .results()
+                .map(block -> block.group() + "\n")
+                .collect(Collectors.joining());
         return blocks.isEmpty() ? text : blocks;
     }
 
@@ -91,7 +87,7 @@ public record PemReader(String name, String text) {
                         return decode(pair.getPrivateKeyInfo());
                     }
                     default -> {} // old openssl versions write an EC PARAMETERS block before the
-                                  // key
+                    // key
                 }
             }
         } catch (IOException | RuntimeException e) {

@@ -48,9 +48,7 @@ public final class TlsChannel implements ByteChannel {
         while (true) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> {
-                    for (Runnable task = engine.getDelegatedTask();
-                            task != null;
-                            task = engine.getDelegatedTask()) {
+                    for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
                         task.run();
                     }
                 }
@@ -73,8 +71,7 @@ public final class TlsChannel implements ByteChannel {
                 case BUFFER_OVERFLOW -> out = ByteBuffer.allocate(out.capacity() * 2);
                 case CLOSED, OK -> {
                     out.flip();
-                    if (result.getStatus() == SSLEngineResult.Status.CLOSED
-                            && !out.hasRemaining()) {
+                    if (result.getStatus() == SSLEngineResult.Status.CLOSED && !out.hasRemaining()) {
                         throw new SSLException("the TLS connection is closed");
                     }
                     while (out.hasRemaining()) {
@@ -82,9 +79,7 @@ public final class TlsChannel implements ByteChannel {
                     }
                     return;
                 }
-                case BUFFER_UNDERFLOW ->
-                        throw new IllegalStateException(
-                                "unexpected buffer underflow while sending");
+                case BUFFER_UNDERFLOW -> throw new IllegalStateException("unexpected buffer underflow while sending");
             }
         }
     }
@@ -110,8 +105,7 @@ public final class TlsChannel implements ByteChannel {
                         in = larger(in);
                     }
                     if (raw.read(in) < 0) {
-                        throw new EOFException(
-                                "the server closed the connection without a TLS close_notify");
+                        throw new EOFException("the server closed the connection without a TLS close_notify");
                     }
                 }
             }

@@ -75,8 +75,7 @@ public final class TlsSettings {
         }
         KeyStore store = empty();
         store.setKeyEntry("own", key.get(), NO_PASSWORD, clientChain.toArray(Certificate[]::new));
-        KeyManagerFactory factory =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
         return factory.getKeyManagers();
     }
@@ -93,8 +92,7 @@ public final class TlsSettings {
                 store.setCertificateEntry("trusted" + i, trusted.get(i));
             }
         }
-        TrustManagerFactory factory =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
         return factory.getTrustManagers();
     }

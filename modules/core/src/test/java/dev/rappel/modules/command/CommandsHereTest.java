@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code command} with real programs. */
 class CommandsHereTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final LocalHost host = new LocalHost();
     private final CommandModule command = new CommandModule();
 
     private ModuleCall<CommandArguments> call(String yaml, String... secret) {
-        return Arguments.call(
-                CommandArguments.class, yaml.replace("HERE", folder.toString()), secret);
+        return Arguments.call(CommandArguments.class, yaml.replace("HERE", folder.toString()), secret);
     }
 
     private static String text(Value.MapValue result, String name) {
@@ -37,31 +37,23 @@ class CommandsHereTest {
 
     @Test
     void words_reach_the_program_as_they_are() throws Exception {
-        var round =
-                Rounds.run(
-                        host,
-                        command,
-                        call("cmd: |\n  printf '<%s>' '$HOME' * \"a  b\" 'c|d' e\\ f \"\" ;\n"));
+        var round = Rounds.run(host, command, call("cmd: |\n  printf '<%s>' '$HOME' * \"a  b\" 'c|d' e\\ f \"\" ;\n"));
         assertThat(text(round.result(), "stdout")).isEqualTo("<$HOME><*><a  b><c|d><e f><><;>");
         assertThat(text(round.result(), "rc")).isEqualTo("0");
     }
 
     @Test
     void a_shell_reads_the_text_as_it_stands() throws Exception {
-        ModuleCall<ShellArguments> call =
-                Arguments.call(
-                        ShellArguments.class,
-                        """
-                        cmd: |
-                          cat > "a b"
-                          for i in 1 2; do echo "$N $i" >> "a b"; done
-                          wc -l < "a b" | tr -d ' '
-                        stdin: first
-                        chdir: HERE
-                        creates: a*b
-                        environment: {N: "it's"}
-                        """
-                                .replace("HERE", folder.toString()));
+        ModuleCall<ShellArguments> call = Arguments.call(ShellArguments.class, """
+            cmd: |
+              cat > "a b"
+              for i in 1 2; do echo "$N $i" >> "a b"; done
+              wc -l < "a b" | tr -d ' '
+            stdin: first
+            chdir: HERE
+            creates: a*b
+            environment: {N: "it's"}
+            """.replace("HERE", folder.toString()));
         var round = Rounds.run(host, new ShellModule(), call);
         assertThat(text(round.result(), "stdout")).isEqualTo("3");
         assertThat(folder.resolve("a b")).hasContent("first\nit's 1\nit's 2\n");
@@ -70,28 +62,21 @@ class CommandsHereTest {
 
     @Test
     void input_environment_and_folder_are_the_programs() throws Exception {
-        var round =
-                Rounds.run(
-                        host,
-                        command,
-                        call(
-                                """
-                                argv: [sh, -c, 'cat; echo "$GREETING"; pwd; echo oops >&2; exit 3']
-                                stdin: "a\\n%s\\\\n"
-                                environment: {GREETING: "it's"}
-                                chdir: HERE
-                                ok: [3]
-                                """));
-        assertThat(text(round.result(), "stdout"))
-                .isEqualTo("a\n%s\\n\nit's\n" + folder.toRealPath());
+        var round = Rounds.run(host, command, call("""
+            argv: [sh, -c, 'cat; echo "$GREETING"; pwd; echo oops >&2; exit 3']
+            stdin: "a\\n%s\\\\n"
+            environment: {GREETING: "it's"}
+            chdir: HERE
+            ok: [3]
+            """));
+        assertThat(text(round.result(), "stdout")).isEqualTo("a\n%s\\n\nit's\n" + folder.toRealPath());
         assertThat(text(round.result(), "stderr")).isEqualTo("oops");
         assertThat(text(round.result(), "rc")).isEqualTo("3");
     }
 
     @Test
     void the_last_line_of_the_input_has_an_end() throws Exception {
-        ModuleCall<CommandArguments> reads =
-                call("{argv: [sh, -c, 'read x && echo \"<$x>\"'], stdin: yes}");
+        ModuleCall<CommandArguments> reads = call("{argv: [sh, -c, 'read x && echo \"<$x>\"'], stdin: yes}");
         assertThat(text(Rounds.run(host, command, reads).result(), "stdout")).isEqualTo("<yes>");
         ModuleCall<CommandArguments> nothing = call("{argv: [wc, -c], stdin: ''}");
         assertThat(text(Rounds.run(host, command, nothing).result(), "stdout")).isEqualTo("0");
@@ -99,8 +84,7 @@ class CommandsHereTest {
 
     @Test
     void what_creates_names_makes_a_second_run_unnecessary() throws Exception {
-        ModuleCall<CommandArguments> call =
-                call("{cmd: 'touch \"a b.1\"', chdir: HERE, creates: 'a b.*'}");
+        ModuleCall<CommandArguments> call = call("{cmd: 'touch \"a b.1\"', chdir: HERE, creates: 'a b.*'}");
         Rounds.run(host, command, call);
         assertThat(Rounds.diff(host, command, call)).isInstanceOf(Change.None.class);
     }
@@ -128,8 +112,7 @@ class CommandsHereTest {
         ModuleCall<CommandArguments> call = call("{cmd: cat HERE/x, removes: HERE/x}");
         CommandState seen = Rounds.observe(host, command, call);
         List<Act> first = ((Change.Some<CommandState>) command.diff(seen, call)).acts();
-        assertThat(command.diff(command.predict(seen, call, first), call))
-                .isInstanceOf(Change.Some.class);
+        assertThat(command.diff(command.predict(seen, call, first), call)).isInstanceOf(Change.Some.class);
     }
 
     @Test
@@ -138,27 +121,21 @@ class CommandsHereTest {
         assertThat(Rounds.diff(host, command, clean)).isInstanceOf(Change.None.class);
         Files.writeString(folder.resolve("x"), "");
         Rounds.run(host, command, clean);
-        ModuleCall<CommandArguments> once =
-                call("{argv: [sh, -c, echo ready > HERE/y], unless: grep -q ready HERE/y}");
+        ModuleCall<CommandArguments> once = call("{argv: [sh, -c, echo ready > HERE/y], unless: grep -q ready HERE/y}");
         Rounds.run(host, command, once);
         assertThat(Rounds.diff(host, command, once)).isInstanceOf(Change.None.class);
     }
 
     @Test
     void a_failing_command_says_how_it_ended_and_what_it_said() {
-        ModuleCall<CommandArguments> call =
-                call("argv: [sh, -c, 'echo one; echo bad >&2; exit 7']\n");
-        assertThatThrownBy(() -> Rounds.run(host, command, call))
-                .isInstanceOfSatisfying(
-                        Failure.class,
-                        f -> {
-                            assertThat(f.what()).contains("exit 7").contains("status 7");
-                            assertThat(f.why()).isEqualTo("bad");
-                            assertThat(f.evidence()).containsExactly("one", "bad");
-                        });
+        ModuleCall<CommandArguments> call = call("argv: [sh, -c, 'echo one; echo bad >&2; exit 7']\n");
+        assertThatThrownBy(() -> Rounds.run(host, command, call)).isInstanceOfSatisfying(Failure.class, f -> {
+            assertThat(f.what()).contains("exit 7").contains("status 7");
+            assertThat(f.why()).isEqualTo("bad");
+            assertThat(f.evidence()).containsExactly("one", "bad");
+        });
         assertThatThrownBy(() -> Rounds.run(host, command, call("cmd: no-such-program-here")))
-                .isInstanceOfSatisfying(
-                        Failure.class, f -> assertThat(f.help()).contains("not found"));
+                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.help()).contains("not found"));
     }
 
     @Test
@@ -169,86 +146,64 @@ class CommandsHereTest {
         assertThat(command.diff(state, call)).isInstanceOf(Change.None.class);
         assertThat(text(command.result(state, call), "stdout")).isEqualTo("hello");
         ModuleCall<CommandArguments> missing = call("{cmd: cat HERE/z, read_only: true}");
-        assertThat(Rounds.diff(host, command, missing))
-                .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> {
-                            assertThat(b.lifted()).isEqualTo(Change.Lifted.BY_ACTS);
-                            assertThat(b.why()).contains("No such file");
-                        });
+        assertThat(Rounds.diff(host, command, missing)).isInstanceOfSatisfying(Change.Blocked.class, b -> {
+            assertThat(b.lifted()).isEqualTo(Change.Lifted.BY_ACTS);
+            assertThat(b.why()).contains("No such file");
+        });
     }
 
     @Test
     void secrets_travel_as_secrets_and_are_told_nowhere() throws Exception {
-        ModuleCall<CommandArguments> call =
-                call(
-                        """
-                        argv: [sh, -c, 'test "$P" = hunter22 && cat && exit 5']
-                        stdin: hunter33
-                        environment: {P: hunter22}
-                        """,
-                        "stdin",
-                        "environment");
+        ModuleCall<CommandArguments> call = call("""
+            argv: [sh, -c, 'test "$P" = hunter22 && cat && exit 5']
+            stdin: hunter33
+            environment: {P: hunter22}
+            """, "stdin", "environment");
         var change = (Change.Some<CommandState>) Rounds.diff(host, command, call);
         assertThat(change.toString()).doesNotContain("hunter33");
         Script script = CommandScript.run(call);
         assertThat(script.toString()).doesNotContain("hunter33").contains("••••••");
         ModuleCall<CommandArguments> words = call("cmd: false --password hunter44", "cmd");
         assertThat(Rounds.diff(host, command, words).toString()).doesNotContain("hunter44");
-        assertThatThrownBy(() -> Rounds.run(host, command, words))
-                .hasMessage("the command exited with status 1");
+        assertThatThrownBy(() -> Rounds.run(host, command, words)).hasMessage("the command exited with status 1");
     }
 
     @Test
     void a_command_declares_what_it_disrupts() throws Exception {
         assertThat(disruptions("{cmd: 'true'}")).isEmpty();
         assertThat(disruptions("{cmd: 'true', disrupts: etcd}"))
-                .containsExactly(
-                        new Disruption(
-                                new Disruption.Unit("etcd.service"), Disruption.Extent.UNKNOWN));
+                .containsExactly(new Disruption(new Disruption.Unit("etcd.service"), Disruption.Extent.UNKNOWN));
         assertThat(disruptions("{cmd: 'true', disrupts: host, creates: HERE/x}"))
-                .containsExactly(
-                        new Disruption(new Disruption.WholeHost(), Disruption.Extent.UNKNOWN));
+                .containsExactly(new Disruption(new Disruption.WholeHost(), Disruption.Extent.UNKNOWN));
         assertThatThrownBy(() -> call("{cmd: 'true', disrupts: etcd, read_only: true}"))
                 .hasStackTraceContaining("mutually exclusive");
-        assertThatThrownBy(() -> call("{cmd: 'true', disrupts: 'a b'}"))
-                .hasStackTraceContaining("one unit");
+        assertThatThrownBy(() -> call("{cmd: 'true', disrupts: 'a b'}")).hasStackTraceContaining("one unit");
     }
 
     private List<Disruption> disruptions(String yaml) throws Exception {
-        Change.Some<CommandState> change =
-                (Change.Some<CommandState>) Rounds.diff(host, command, call(yaml));
+        Change.Some<CommandState> change = (Change.Some<CommandState>) Rounds.diff(host, command, call(yaml));
         return change.acts().getFirst().effects(Disruption.class).toList();
     }
 
     @Test
     void the_locale_of_the_task_applies_to_the_command() throws Exception {
-        assertThat(
-                        text(
-                                Rounds.run(
-                                                host,
-                                                command,
-                                                call(
-                                                        "{cmd: locale charmap, environment: {LANG: C.UTF-8}}"))
-                                        .result(),
-                                "stdout"))
+        assertThat(text(
+                        Rounds.run(host, command, call("{cmd: locale charmap, environment: {LANG: C.UTF-8}}"))
+                                .result(),
+                        "stdout"))
                 .isEqualTo("UTF-8");
-        assertThat(
-                        text(
-                                Rounds.run(
-                                                host,
-                                                command,
-                                                call(
-                                                        "{cmd: printenv LC_ALL, environment: {LANG: C.UTF-8, LC_ALL: C}}"))
-                                        .result(),
-                                "stdout"))
+        assertThat(text(
+                        Rounds.run(
+                                        host,
+                                        command,
+                                        call("{cmd: printenv LC_ALL, environment: {LANG: C.UTF-8, LC_ALL: C}}"))
+                                .result(),
+                        "stdout"))
                 .isEqualTo("C");
-        assertThat(
-                        Rounds.diff(
-                                host,
-                                command,
-                                call(
-                                        "{cmd: 'false', unless: 'locale charmap | grep UTF-8', environment: {LANG: C.UTF-8}}")))
+        assertThat(Rounds.diff(
+                        host,
+                        command,
+                        call("{cmd: 'false', unless: 'locale charmap | grep UTF-8', environment: {LANG: C.UTF-8}}")))
                 .isInstanceOf(Change.None.class);
     }
 }

@@ -16,13 +16,12 @@ import org.junit.jupiter.api.Test;
 /** Questions where nobody is at a terminal. */
 final class PauseModuleTest {
     private final List<Duration> pauses = new ArrayList<>();
-    private final LocalHost host =
-            new LocalHost() {
-                @Override
-                public void pause(Duration time) {
-                    pauses.add(time);
-                }
-            };
+    private final LocalHost host = new LocalHost() {
+        @Override
+        public void pause(Duration time) {
+            pauses.add(time);
+        }
+    };
 
     private static ModuleCall<PauseArguments> question(Optional<Integer> seconds) {
         return ModuleCall.of(new PauseArguments(seconds, Optional.empty(), Optional.of("Well?")));

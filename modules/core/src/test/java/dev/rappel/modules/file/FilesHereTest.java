@@ -15,11 +15,11 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
-import dev.rappel.testkit.LocalHost;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.modules.file.download.GetUrlArguments;
 import dev.rappel.modules.file.path.FileDestinationArguments;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.Rounds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -43,8 +43,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code copy} and {@code file} on a real file system, and their rollback. */
 class FilesHereTest {
-    @TempDir Path folder;
-    @TempDir Path notes;
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path notes;
 
     private LocalHost host;
 
@@ -60,46 +63,38 @@ class FilesHereTest {
         return content(name, content, mode, Optional.empty());
     }
 
-    private ModuleCall<CopyArguments> content(
-            String name, String content, String mode, Optional<String> validate) {
-        return ModuleCall.of(
-                new CopyArguments(
+    private ModuleCall<CopyArguments> content(String name, String content, String mode, Optional<String> validate) {
+        return ModuleCall.of(new CopyArguments(
+                Optional.empty(),
+                Optional.of(content),
+                new FileDestinationArguments(
+                        folder.resolve(name).toString(),
                         Optional.empty(),
-                        Optional.of(content),
-                        new FileDestinationArguments(
-                                folder.resolve(name).toString(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                FileMode.parse(mode),
-                                validate,
-                                true),
-                        Optional.empty()));
+                        Optional.empty(),
+                        FileMode.parse(mode),
+                        validate,
+                        true),
+                Optional.empty()));
     }
 
-    private ModuleCall<FileArguments> path(
-            String name, FileArguments.State state, Optional<String> src, String mode) {
+    private ModuleCall<FileArguments> path(String name, FileArguments.State state, Optional<String> src, String mode) {
         return path(name, state, src, mode, false);
     }
 
     private ModuleCall<FileArguments> path(
-            String name,
-            FileArguments.State state,
-            Optional<String> src,
-            String mode,
-            boolean recurse) {
-        return ModuleCall.of(
-                new FileArguments(
-                        folder.resolve(name).toString(),
-                        Optional.of(state),
-                        src,
-                        Optional.empty(),
-                        Optional.empty(),
-                        FileMode.parse(mode),
-                        recurse,
-                        false,
-                        true,
-                        Optional.empty(),
-                        Optional.empty()));
+            String name, FileArguments.State state, Optional<String> src, String mode, boolean recurse) {
+        return ModuleCall.of(new FileArguments(
+                folder.resolve(name).toString(),
+                Optional.of(state),
+                src,
+                Optional.empty(),
+                Optional.empty(),
+                FileMode.parse(mode),
+                recurse,
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private ModuleCall<FileArguments> file(String yaml) {
@@ -127,8 +122,7 @@ class FilesHereTest {
         assertThat(made).hasContent("one\ntwo\n");
         assertThat(mode(made)).isEqualTo("rw-r-----");
         assertThat(round.acts().getFirst().kind()).isEqualTo(Act.Kind.CREATE);
-        assertThat(round.acts().getFirst().description())
-                .isEqualTo("new, 8 bytes, 0640, " + ownership(made));
+        assertThat(round.acts().getFirst().description()).isEqualTo("new, 8 bytes, 0640, " + ownership(made));
         Rounds.undo(host, round.undo());
         Rounds.undo(host, round.undo());
         assertThat(names()).isEmpty();
@@ -173,21 +167,10 @@ class FilesHereTest {
         Files.writeString(conf.resolve(".app.rappel-before.1"), "older\n");
         var changed = Rounds.run(host, copy, content("logrotate.d/app", "new\n", "0644"));
         var removed =
-                Rounds.run(
-                        host,
-                        file,
-                        path("logrotate.d/gone", FileArguments.State.ABSENT, Optional.empty(), ""));
+                Rounds.run(host, file, path("logrotate.d/gone", FileArguments.State.ABSENT, Optional.empty(), ""));
         var turned =
-                Rounds.run(
-                        host,
-                        file,
-                        path(
-                                "logrotate.d/link",
-                                FileArguments.State.LINK,
-                                Optional.of("gone"),
-                                ""));
-        assertThat(conf.toFile().list())
-                .containsExactlyInAnyOrder("app", "link", ".app.rappel-before.1");
+                Rounds.run(host, file, path("logrotate.d/link", FileArguments.State.LINK, Optional.of("gone"), ""));
+        assertThat(conf.toFile().list()).containsExactlyInAnyOrder("app", "link", ".app.rappel-before.1");
         Rounds.undo(host, turned.undo());
         Rounds.undo(host, removed.undo());
         assertThat(conf.resolve("gone")).hasContent("old\n");
@@ -216,9 +199,7 @@ class FilesHereTest {
         assertThat(folder.resolve("there")).hasContent("old\n");
 
         Files.createSymbolicLink(folder.resolve("link"), Path.of("old"));
-        var link =
-                Rounds.run(
-                        host, file, path("link", FileArguments.State.LINK, Optional.of("one"), ""));
+        var link = Rounds.run(host, file, path("link", FileArguments.State.LINK, Optional.of("one"), ""));
         Rounds.run(host, file, path("link", FileArguments.State.LINK, Optional.of("two"), ""));
         Rounds.undo(host, link.undo());
         assertThat(Files.readSymbolicLink(folder.resolve("link"))).isEqualTo(Path.of("two"));
@@ -266,14 +247,12 @@ class FilesHereTest {
     @Test
     void a_file_that_its_check_refuses_never_takes_its_place() throws Exception {
         Path there = Files.writeString(folder.resolve("app.conf"), "good\n");
-        ModuleCall<CopyArguments> call =
-                content("app.conf", "bad\n", "0644", Optional.of("grep -q good %s"));
+        ModuleCall<CopyArguments> call = content("app.conf", "bad\n", "0644", Optional.of("grep -q good %s"));
         assertThatThrownBy(() -> Rounds.run(host, copy, call))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("does not accept the new file");
         assertThat(there).hasContent("good\n");
-        ModuleCall<CopyArguments> good =
-                content("app.conf", "very good\n", "0644", Optional.of("grep -q good %s"));
+        ModuleCall<CopyArguments> good = content("app.conf", "very good\n", "0644", Optional.of("grep -q good %s"));
         var round = Rounds.run(host, copy, good);
         assertThat(there).hasContent("very good\n");
         Rounds.undo(host, round.undo());
@@ -292,8 +271,7 @@ class FilesHereTest {
 
     @Test
     void folders_come_with_those_above_them_and_go_with_them_unless_used() throws Exception {
-        ModuleCall<FileArguments> call =
-                path("a/b c/d", FileArguments.State.DIRECTORY, Optional.empty(), "0750");
+        ModuleCall<FileArguments> call = path("a/b c/d", FileArguments.State.DIRECTORY, Optional.empty(), "0750");
         var round = Rounds.run(host, file, call);
         assertThat(mode(folder.resolve("a/b c/d"))).isEqualTo("rwxr-x---");
         assertThat(mode(folder.resolve("a/b c"))).isEqualTo("rwxr-x---");
@@ -308,19 +286,18 @@ class FilesHereTest {
 
     @Test
     void a_number_that_is_no_users_does_not_become_the_group_that_is_named() throws Exception {
-        FileArguments args =
-                new FileArguments(
-                        folder.toString(),
-                        Optional.of(FileArguments.State.DIRECTORY),
-                        Optional.empty(),
-                        Optional.of("4000111"),
-                        Optional.of("root"),
-                        Optional.empty(),
-                        false,
-                        false,
-                        true,
-                        Optional.empty(),
-                        Optional.empty());
+        FileArguments args = new FileArguments(
+                folder.toString(),
+                Optional.of(FileArguments.State.DIRECTORY),
+                Optional.empty(),
+                Optional.of("4000111"),
+                Optional.of("root"),
+                Optional.empty(),
+                false,
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty());
         PathState state = Rounds.observe(host, file, ModuleCall.of(args));
         assertThat(state.owner().orElseThrow().uid()).isEqualTo(4000111);
         assertThat(state.group().orElseThrow().gid()).isZero();
@@ -330,8 +307,7 @@ class FilesHereTest {
     void what_is_removed_is_kept_until_it_is_put_back() throws Exception {
         Files.createDirectories(folder.resolve("data/deep"));
         Files.writeString(folder.resolve("data/deep/file"), "x");
-        ModuleCall<FileArguments> call =
-                path("data", FileArguments.State.ABSENT, Optional.empty(), "");
+        ModuleCall<FileArguments> call = path("data", FileArguments.State.ABSENT, Optional.empty(), "");
         var round = Rounds.run(host, file, call);
         assertThat(folder.resolve("data")).doesNotExist();
         Rounds.undo(host, round.undo());
@@ -344,8 +320,7 @@ class FilesHereTest {
     void what_something_makes_anew_gives_way_to_what_was_removed_there() throws Exception {
         Path data = Files.createDirectories(folder.resolve("data"));
         Files.writeString(data.resolve("file"), "x");
-        ModuleCall<FileArguments> call =
-                path("data", FileArguments.State.ABSENT, Optional.empty(), "");
+        ModuleCall<FileArguments> call = path("data", FileArguments.State.ABSENT, Optional.empty(), "");
         var round = Rounds.run(host, file, call);
         Files.createDirectories(data);
         Files.writeString(data.resolve("made"), "by a service that was started without it");
@@ -360,11 +335,9 @@ class FilesHereTest {
     }
 
     @Test
-    void what_a_killed_run_had_removed_outlives_the_next_one_and_what_was_half_made()
-            throws Exception {
+    void what_a_killed_run_had_removed_outlives_the_next_one_and_what_was_half_made() throws Exception {
         Path data = Files.writeString(folder.resolve("data"), "original");
-        ModuleCall<FileArguments> call =
-                path("data", FileArguments.State.ABSENT, Optional.empty(), "");
+        ModuleCall<FileArguments> call = path("data", FileArguments.State.ABSENT, Optional.empty(), "");
         var killed = Rounds.run(host, file, call);
         Files.writeString(data, "half made");
         var next = Rounds.run(host, file, call);
@@ -377,11 +350,9 @@ class FilesHereTest {
     }
 
     @Test
-    void a_file_that_is_changed_and_then_removed_and_made_anew_comes_back_step_by_step()
-            throws Exception {
+    void a_file_that_is_changed_and_then_removed_and_made_anew_comes_back_step_by_step() throws Exception {
         Path there = Files.writeString(folder.resolve("app.conf"), "first\n");
-        ModuleCall<FileArguments> gone =
-                path("app.conf", FileArguments.State.ABSENT, Optional.empty(), "");
+        ModuleCall<FileArguments> gone = path("app.conf", FileArguments.State.ABSENT, Optional.empty(), "");
         List<Undo> done = new ArrayList<>();
         done.add(Rounds.run(host, copy, content("app.conf", "second\n", "0644")).undo());
         done.add(Rounds.run(host, file, gone).undo());
@@ -398,8 +369,7 @@ class FilesHereTest {
     @Test
     void when_nobody_goes_back_any_more_nothing_that_was_kept_stays() throws Exception {
         Files.writeString(folder.resolve("app.conf"), "first\n");
-        ModuleCall<FileArguments> gone =
-                path("app.conf", FileArguments.State.ABSENT, Optional.empty(), "");
+        ModuleCall<FileArguments> gone = path("app.conf", FileArguments.State.ABSENT, Optional.empty(), "");
         Rounds.run(host, copy, content("app.conf", "second\n", "0644"));
         Rounds.run(host, copy, content("app.conf", "third\n", "0644"));
         Rounds.run(host, file, gone);
@@ -426,18 +396,9 @@ class FilesHereTest {
     @Test
     void a_link_changes_in_one_step_and_back() throws Exception {
         Path link = folder.resolve("current");
-        var first =
-                Rounds.run(
-                        host,
-                        file,
-                        path("current", FileArguments.State.LINK, Optional.of("v 1"), ""));
-        assertThat(first.acts().getFirst().description())
-                .isEqualTo("link → v 1, " + ownership(folder));
-        var second =
-                Rounds.run(
-                        host,
-                        file,
-                        path("current", FileArguments.State.LINK, Optional.of("v 2"), ""));
+        var first = Rounds.run(host, file, path("current", FileArguments.State.LINK, Optional.of("v 1"), ""));
+        assertThat(first.acts().getFirst().description()).isEqualTo("link → v 1, " + ownership(folder));
+        var second = Rounds.run(host, file, path("current", FileArguments.State.LINK, Optional.of("v 2"), ""));
         assertThat(second.acts().getFirst().description()).isEqualTo("link v 1 → v 2");
         assertThat(second.acts().getFirst().details())
                 .containsEntry("before", "link:v 1")
@@ -451,12 +412,12 @@ class FilesHereTest {
 
     @Test
     void a_file_goes_into_a_folder_by_its_own_name() {
-        assertThat(Arguments.of(CopyArguments.class, "{src: files/a.conf, dest: /etc/app/}").at())
+        assertThat(Arguments.of(CopyArguments.class, "{src: files/a.conf, dest: /etc/app/}")
+                        .at())
                 .returns("/etc/app/a.conf", FileDestinationArguments::dest);
         assertThat(Arguments.of(GetUrlArguments.class, "{url: 'http://h/d/a.tgz?b=/c', dest: /o/}"))
                 .returns("/o/a.tgz", GetUrlArguments::dest);
-        assertThatThrownBy(() ->
-                        Arguments.of(TemplateArguments.class, "{src: a.mustache, dest: /etc/}"))
+        assertThatThrownBy(() -> Arguments.of(TemplateArguments.class, "{src: a.mustache, dest: /etc/}"))
                 .hasStackTraceContaining("must not end with `/`");
     }
 
@@ -464,11 +425,10 @@ class FilesHereTest {
     void a_file_of_the_host_is_copied_there_when_it_is_another_one() throws Exception {
         Path source = folder.resolve("new app");
         Path dest = Files.createDirectory(folder.resolve("bin")).resolve("new app");
-        ModuleCall<CopyArguments> call =
-                Arguments.call(
-                        CopyArguments.class,
-                        "{host_src: '%s', dest: '%s/', mode: '0755', validate: 'grep -q 7 %%s'}"
-                                .formatted(source, dest.getParent()));
+        ModuleCall<CopyArguments> call = Arguments.call(
+                CopyArguments.class,
+                "{host_src: '%s', dest: '%s/', mode: '0755', validate: 'grep -q 7 %%s'}"
+                        .formatted(source, dest.getParent()));
         assertThat(Rounds.diff(host, copy, call)).isInstanceOf(Change.Blocked.class);
         Files.writeString(source, "7");
         var made = Rounds.run(host, copy, call);
@@ -490,24 +450,19 @@ class FilesHereTest {
     @Test
     void a_copy_within_the_host_is_planned_on_what_earlier_tasks_make() throws Exception {
         ModuleCall<CopyArguments> call =
-                Arguments.call(
-                        CopyArguments.class,
-                        "{host_src: %s/a, dest: %s/b}".formatted(folder, folder));
+                Arguments.call(CopyArguments.class, "{host_src: %s/a, dest: %s/b}".formatted(folder, folder));
         Files.writeString(folder.resolve("a"), "same");
         Files.writeString(folder.resolve("b"), "same");
         assertThat(planned(copy, call, List.of())).isInstanceOf(Change.None.class);
         var first = (Change.Some<PathState>) Rounds.diff(host, copy, content("a", "new", "0644"));
-        assertThat(planned(copy, call, new ArrayList<>(first.acts())))
-                .isInstanceOf(Change.Some.class);
+        assertThat(planned(copy, call, new ArrayList<>(first.acts()))).isInstanceOf(Change.Some.class);
     }
 
     @Test
     void a_link_takes_the_place_of_a_file_by_force_and_gives_it_back() throws Exception {
         Path at = Files.writeString(folder.resolve("f"), "old");
-        assertThat(Rounds.diff(host, file, file("state: link, src: there")))
-                .isInstanceOf(Change.Blocked.class);
-        var round =
-                Rounds.run(host, file, file("state: link, src: there, force: true, follow: false"));
+        assertThat(Rounds.diff(host, file, file("state: link, src: there"))).isInstanceOf(Change.Blocked.class);
+        var round = Rounds.run(host, file, file("state: link, src: there, force: true, follow: false"));
         assertThat(Files.readSymbolicLink(at)).isEqualTo(Path.of("there"));
         Rounds.undo(host, round.undo());
         assertThat(at).hasContent("old").isRegularFile();
@@ -518,8 +473,7 @@ class FilesHereTest {
     void a_link_is_looked_through_unless_the_task_says_otherwise() throws Exception {
         Files.createDirectory(folder.resolve("d"));
         Files.createSymbolicLink(folder.resolve("f"), Path.of("d"));
-        assertThat(Rounds.diff(host, file, file("state: directory")))
-                .isInstanceOf(Change.None.class);
+        assertThat(Rounds.diff(host, file, file("state: directory"))).isInstanceOf(Change.None.class);
         assertThat(Rounds.diff(host, file, file("state: directory, follow: false")))
                 .isInstanceOf(Change.Blocked.class);
     }
@@ -533,8 +487,7 @@ class FilesHereTest {
         assertThat(round.result().fields()).containsEntry("state", new Value.Text("directory"));
         Rounds.run(host, file, file("mode: '0711', recurse: true"));
         assertThat(mode(at.resolve("in"))).isEqualTo("rwx--x--x");
-        assertThat(Rounds.diff(host, file, file("mode: '0700', state: file")))
-                .isInstanceOf(Change.Blocked.class);
+        assertThat(Rounds.diff(host, file, file("mode: '0700', state: file"))).isInstanceOf(Change.Blocked.class);
     }
 
     @Test
@@ -553,8 +506,7 @@ class FilesHereTest {
         assertThat(at).hasContent("log");
         Rounds.undo(host, made.undo());
         assertThat(names()).isEmpty();
-        assertThatThrownBy(() -> file("state: touch"))
-                .hasStackTraceContaining("add `modification_time: preserve`");
+        assertThatThrownBy(() -> file("state: touch")).hasStackTraceContaining("add `modification_time: preserve`");
     }
 
     @Test
@@ -562,15 +514,9 @@ class FilesHereTest {
         Files.createDirectories(folder.resolve("d/e"));
         Path odd = Files.writeString(folder.resolve("d/e/odd\nname"), "");
         Files.setPosixFilePermissions(odd, PosixFilePermissions.fromString("rw-rw-rw-"));
-        Files.setPosixFilePermissions(
-                folder.resolve("d"), PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.setPosixFilePermissions(
-                folder.resolve("d/e"), PosixFilePermissions.fromString("rwxrwxr-x"));
-        var round =
-                Rounds.run(
-                        host,
-                        file,
-                        path("d", FileArguments.State.DIRECTORY, Optional.empty(), "0700", true));
+        Files.setPosixFilePermissions(folder.resolve("d"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(folder.resolve("d/e"), PosixFilePermissions.fromString("rwxrwxr-x"));
+        var round = Rounds.run(host, file, path("d", FileArguments.State.DIRECTORY, Optional.empty(), "0700", true));
         assertThat(round.acts().getFirst().description()).isEqualTo("0755 → 0700, 2 entries in it");
         assertThat(mode(odd)).isEqualTo("rwx------");
         Rounds.undo(host, round.undo());
@@ -583,25 +529,18 @@ class FilesHereTest {
     void a_folder_loses_bits_that_chmod_alone_would_leave() throws Exception {
         Path d = Files.createDirectory(folder.resolve("d"));
         new ProcessBuilder("chmod", "2755", d.toString()).start().waitFor();
-        var round =
-                Rounds.run(
-                        host,
-                        file,
-                        path("d", FileArguments.State.DIRECTORY, Optional.empty(), "0755"));
+        var round = Rounds.run(host, file, path("d", FileArguments.State.DIRECTORY, Optional.empty(), "0755"));
         assertThat(round.acts().getFirst().description()).isEqualTo("2755 → 0755");
     }
 
     @Test
-    void a_missing_folder_blocks_a_copy_until_an_earlier_task_is_planned_to_make_it()
-            throws Exception {
+    void a_missing_folder_blocks_a_copy_until_an_earlier_task_is_planned_to_make_it() throws Exception {
         ModuleCall<CopyArguments> call = content("x/y/app.conf", "a\n", "0644");
         PathState now = Rounds.observe(host, copy, call);
         assertThat(copy.diff(now, call))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).startsWith("there is no directory "));
-        ModuleCall<FileArguments> folders =
-                path("x/y", FileArguments.State.DIRECTORY, Optional.empty(), "");
+                        Change.Blocked.class, b -> assertThat(b.why()).startsWith("there is no directory "));
+        ModuleCall<FileArguments> folders = path("x/y", FileArguments.State.DIRECTORY, Optional.empty(), "");
         var made = (Change.Some<PathState>) Rounds.diff(host, file, folders);
         PathState then = copy.predict(now, call, made.acts());
         var planned = (Change.Some<PathState>) copy.diff(then, call);
@@ -610,16 +549,13 @@ class FilesHereTest {
     }
 
     @Test
-    void the_second_of_two_tasks_on_one_file_is_planned_on_what_the_first_leaves()
-            throws Exception {
+    void the_second_of_two_tasks_on_one_file_is_planned_on_what_the_first_leaves() throws Exception {
         ModuleCall<CopyArguments> first = content("f", "a\nb\n", "0644");
         ModuleCall<CopyArguments> second = content("f", "a\nb\nc\n", "0600");
         var one = (Change.Some<PathState>) Rounds.diff(host, copy, first);
         PathState seen = Rounds.observe(host, copy, second);
-        var two =
-                (Change.Some<PathState>) copy.diff(copy.predict(seen, second, one.acts()), second);
-        assertThat(two.acts().getFirst().description())
-                .isEqualTo("content, 2 → 3 lines, 0644 → 0600");
+        var two = (Change.Some<PathState>) copy.diff(copy.predict(seen, second, one.acts()), second);
+        assertThat(two.acts().getFirst().description()).isEqualTo("content, 2 → 3 lines, 0644 → 0600");
         Rounds.run(host, copy, first);
         assertThat(Rounds.run(host, copy, second).acts()).isEqualTo(two.acts());
     }
@@ -628,53 +564,40 @@ class FilesHereTest {
     void bytes_that_are_no_text_are_compared_and_not_shown() throws Exception {
         Path there = folder.resolve("bin");
         Files.write(there, new byte[] {0, 1, (byte) 0xff});
-        var change =
-                (Change.Some<PathState>) Rounds.diff(host, copy, content("bin", "text", "0644"));
+        var change = (Change.Some<PathState>) Rounds.diff(host, copy, content("bin", "text", "0644"));
         assertThat(change.acts().getFirst().difference()).isEmpty();
         assertThat(change.acts().getFirst().description()).startsWith("content, 3 bytes → 4 bytes");
     }
 
     @Test
     void a_private_key_is_not_shown_even_where_nobody_marked_it() throws Exception {
-        Files.writeString(
-                folder.resolve("key"),
-                "-----BEGIN PRIVATE KEY-----\nabc\n",
-                StandardCharsets.UTF_8);
-        var change =
-                (Change.Some<PathState>) Rounds.diff(host, copy, content("key", "new", "0600"));
+        Files.writeString(folder.resolve("key"), "-----BEGIN PRIVATE KEY-----\nabc\n", StandardCharsets.UTF_8);
+        var change = (Change.Some<PathState>) Rounds.diff(host, copy, content("key", "new", "0600"));
         assertThat(change.toString()).doesNotContain("abc");
     }
 
     @Test
     void a_large_file_that_has_no_room_is_not_begun() throws Exception {
         ModuleCall<CopyArguments> call = content("large", "x".repeat(1_000_000), "0644");
-        String full =
-                """
-                stat() { case $1 in -f) echo 100 4096 ;; *) command stat "$@" ;; esac; }
-                """;
+        String full = """
+            stat() { case $1 in -f) echo 100 4096 ;; *) command stat "$@" ;; esac; }
+            """;
         assertThat(copy.diff(seen(call, full, Map.of()), call))
-                .isEqualTo(
-                        new Change.Blocked<>(
-                                folder + " has 409.6 kB free, but " + folder + "/large needs 1 MB",
-                                "free up disk space and try again",
-                                Change.Lifted.BY_PROGRAMS));
+                .isEqualTo(new Change.Blocked<>(
+                        folder + " has 409.6 kB free, but " + folder + "/large needs 1 MB",
+                        "free up disk space and try again",
+                        Change.Lifted.BY_PROGRAMS));
         assertThat(Rounds.diff(host, copy, call)).isInstanceOf(Change.Some.class);
     }
 
     /** The state where the host has a function in the place of a program. */
-    private PathState seen(
-            ModuleCall<CopyArguments> call, String function, Map<String, Value> variables)
+    private PathState seen(ModuleCall<CopyArguments> call, String function, Map<String, Value> variables)
             throws Exception {
         var look = (ObservationMethod.Scripted<PathState>) copy.observe(call);
         Script script = look.script();
         return look.reader()
-                .read(
-                        host.run(
-                                new Script(
-                                        function + script.text(),
-                                        script.parameters(),
-                                        new TreeMap<>(variables),
-                                        script.deadline())));
+                .read(host.run(new Script(
+                        function + script.text(), script.parameters(), new TreeMap<>(variables), script.deadline())));
     }
 
     /**
@@ -687,12 +610,10 @@ class FilesHereTest {
         String lsattr = "lsattr() { echo \"----i---------e------- $3\"; }\n";
         Map<String, Value> root = Map.of("rappel_id", new Value.Text("uid=0(root) gid=0(root)"));
         assertThat(copy.diff(seen(call, lsattr, root), call))
-                .isEqualTo(
-                        new Change.Blocked<>(
-                                "/proc/sys/kernel/ostype is immutable: not even root may change it",
-                                "to allow the change, run `chattr -i"
-                                        + " /proc/sys/kernel/ostype` on the host",
-                                Change.Lifted.BY_PROGRAMS));
+                .isEqualTo(new Change.Blocked<>(
+                        "/proc/sys/kernel/ostype is immutable: not even root may change it",
+                        "to allow the change, run `chattr -i" + " /proc/sys/kernel/ostype` on the host",
+                        Change.Lifted.BY_PROGRAMS));
     }
 
     /** The planned change of a task; its acts are added to those of earlier tasks. */
@@ -710,12 +631,9 @@ class FilesHereTest {
     void what_goes_through_a_link_that_a_play_turns_is_planned_as_it_is_done() throws Exception {
         ModuleCall<CopyArguments> conf = content("current/app.conf", "same\n", "0644");
         for (String release : List.of("releases/5", "releases/6")) {
-            ModuleCall<FileArguments> made =
-                    path(release, FileArguments.State.DIRECTORY, Optional.empty(), "0755");
-            ModuleCall<FileArguments> current =
-                    path("current", FileArguments.State.LINK, Optional.of(release), "");
-            ModuleCall<FileArguments> rights =
-                    path("current", FileArguments.State.DIRECTORY, Optional.empty(), "0700");
+            ModuleCall<FileArguments> made = path(release, FileArguments.State.DIRECTORY, Optional.empty(), "0755");
+            ModuleCall<FileArguments> current = path("current", FileArguments.State.LINK, Optional.of(release), "");
+            ModuleCall<FileArguments> rights = path("current", FileArguments.State.DIRECTORY, Optional.empty(), "0700");
             List<Act> planned = new ArrayList<>();
             planned(file, made, planned);
             planned(file, current, planned);
@@ -728,10 +646,7 @@ class FilesHereTest {
             assertThat(planned).isEqualTo(done);
         }
         List<Act> back = new ArrayList<>();
-        planned(
-                file,
-                path("current", FileArguments.State.LINK, Optional.of("releases/5"), ""),
-                back);
+        planned(file, path("current", FileArguments.State.LINK, Optional.of("releases/5"), ""), back);
         assertThat(planned(copy, conf, back))
                 .as("nobody has looked there")
                 .isInstanceOfSatisfying(
@@ -745,23 +660,14 @@ class FilesHereTest {
         Files.createSymbolicLink(folder.resolve("old"), Path.of("run"));
         List<Act> planned = new ArrayList<>();
         for (String name : List.of("old/a", "run/b")) {
-            planned(
-                    file,
-                    path(name, FileArguments.State.DIRECTORY, Optional.empty(), "0755"),
-                    planned);
+            planned(file, path(name, FileArguments.State.DIRECTORY, Optional.empty(), "0755"), planned);
         }
         for (String name : List.of("run/a/f", "old/b/f")) {
-            assertThat(planned(copy, content(name, "x", "0644"), planned))
-                    .isInstanceOf(Change.Some.class);
+            assertThat(planned(copy, content(name, "x", "0644"), planned)).isInstanceOf(Change.Some.class);
         }
-        assertThat(
-                        planned(
-                                file,
-                                path("old/b/f", FileArguments.State.ABSENT, Optional.empty(), ""),
-                                planned))
+        assertThat(planned(file, path("old/b/f", FileArguments.State.ABSENT, Optional.empty(), ""), planned))
                 .isInstanceOf(Change.Some.class);
-        assertThat(planned(copy, content("run/b/f", "x", "0644"), planned))
-                .isInstanceOf(Change.Some.class);
+        assertThat(planned(copy, content("run/b/f", "x", "0644"), planned)).isInstanceOf(Change.Some.class);
     }
 
     private static String ownership(Path path) throws IOException {

@@ -21,13 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code stat} on a real file system. */
 class StatHereTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private Map<String, Value> stat(String yaml) throws Exception {
         StatModule module = new StatModule();
-        var call =
-                Arguments.call(
-                        StatArguments.class, "{path: " + folder.toRealPath() + "/" + yaml + "}");
+        var call = Arguments.call(StatArguments.class, "{path: " + folder.toRealPath() + "/" + yaml + "}");
         var state = Rounds.observe(new LocalHost(), module, call);
         Value.MapValue result = module.result(state, call);
         return ((Value.MapValue) Objects.requireNonNull(result.fields().get("stat"))).fields();
@@ -44,9 +43,7 @@ class StatHereTest {
                 .containsEntry("mtime", new Value.Int(86_400))
                 .containsEntry("readable", new Value.Bool(true))
                 .containsEntry("executable", new Value.Bool(false))
-                .containsEntry(
-                        "checksum",
-                        new Value.Text(Sha256.of("text".getBytes(StandardCharsets.UTF_8))));
+                .containsEntry("checksum", new Value.Text(Sha256.of("text".getBytes(StandardCharsets.UTF_8))));
         assertThat(stat("link"))
                 .containsEntry("islnk", new Value.Bool(true))
                 .containsEntry("lnk_target", new Value.Text("a b"))
@@ -65,10 +62,8 @@ class StatHereTest {
         Files.createSymbolicLink(folder.resolve("link"), Path.of("f"));
         Value md5 = new Value.Text("1cb251ec0d568de6a929b520c4aed8d1");
         assertThat(stat("f, checksum_algorithm: md5")).containsEntry("checksum", md5);
-        assertThat(stat("link, follow: true, checksum_algorithm: md5"))
-                .containsEntry("checksum", md5);
-        assertThat(stat("f, checksum_algorithm: md5, get_checksum: false"))
-                .doesNotContainKey("checksum");
+        assertThat(stat("link, follow: true, checksum_algorithm: md5")).containsEntry("checksum", md5);
+        assertThat(stat("f, checksum_algorithm: md5, get_checksum: false")).doesNotContainKey("checksum");
     }
 
     @Test

@@ -8,17 +8,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class BootStateTest {
-    private static final String BEFORE =
-            unit("app.service", "active", "running", "enabled", "")
-                    + unit("old.service", "failed", "failed", "enabled", "")
-                    + unit("by-hand.service", "active", "running", "disabled", "")
-                    + unit("idle.service", "active", "running", "enabled", "idle.socket")
-                    + unit("srv.mount", "active", "mounted", "generated", "")
-                            .replace("Id=", "RequiredBy=local-fs.target\nId=")
-                    + unit("usb.mount", "active", "mounted", "generated", "");
+    private static final String BEFORE = unit("app.service", "active", "running", "enabled", "")
+            + unit("old.service", "failed", "failed", "enabled", "")
+            + unit("by-hand.service", "active", "running", "disabled", "")
+            + unit("idle.service", "active", "running", "enabled", "idle.socket")
+            + unit("srv.mount", "active", "mounted", "generated", "").replace("Id=", "RequiredBy=local-fs.target\nId=")
+            + unit("usb.mount", "active", "mounted", "generated", "");
 
-    private static String unit(
-            String id, String active, String sub, String file, String triggeredBy) {
+    private static String unit(String id, String active, String sub, String file, String triggeredBy) {
         return "Id=%s\nActiveState=%s\nSubState=%s\nUnitFileState=%s\nTriggeredBy=%s\n\n"
                 .formatted(id, active, sub, file, triggeredBy);
     }
@@ -33,23 +30,18 @@ class BootStateTest {
         BootState before = boot("one", BEFORE);
 
         assertThat(boot("two", BEFORE).missing(before)).isEmpty();
-        assertThat(boot("two", "").missing(before))
-                .containsOnlyKeys("app.service", "idle.service", "srv.mount");
+        assertThat(boot("two", "").missing(before)).containsOnlyKeys("app.service", "idle.service", "srv.mount");
         assertThat(before.manual()).containsExactly("by-hand.service", "usb.mount");
     }
 
     @Test
     void only_units_that_have_failed_since_the_boot_count() throws Failure {
-        BootState now =
-                boot(
-                        "two",
-                        BEFORE.replace(
-                                        "=idle.service\nActiveState=active",
-                                        "=idle.service\nActiveState=inactive")
-                                + unit("new.service", "failed", "failed", "enabled", "")
-                                + unit("job.service", "failed", "failed", "static", "job.timer"));
+        BootState now = boot(
+                "two",
+                BEFORE.replace("=idle.service\nActiveState=active", "=idle.service\nActiveState=inactive")
+                        + unit("new.service", "failed", "failed", "enabled", "")
+                        + unit("job.service", "failed", "failed", "static", "job.timer"));
 
-        assertThat(now.missing(boot("one", BEFORE)))
-                .containsExactly(Map.entry("new.service", "failed"));
+        assertThat(now.missing(boot("one", BEFORE))).containsExactly(Map.entry("new.service", "failed"));
     }
 }

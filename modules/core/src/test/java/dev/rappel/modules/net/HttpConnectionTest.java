@@ -44,39 +44,32 @@ final class HttpConnectionTest {
         KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
         X500Principal name = new X500Principal("CN=member");
         Instant now = Instant.now();
-        certificate =
-                new JcaX509CertificateConverter()
-                        .getCertificate(
-                                new JcaX509v3CertificateBuilder(
-                                                name,
-                                                BigInteger.ONE,
-                                                Date.from(now.minusSeconds(60)),
-                                                Date.from(now.plusSeconds(3600)),
-                                                name,
-                                                keys.getPublic())
-                                        .build(
-                                                new JcaContentSignerBuilder("SHA256withECDSA")
-                                                        .build(keys.getPrivate())));
+        certificate = new JcaX509CertificateConverter()
+                .getCertificate(new JcaX509v3CertificateBuilder(
+                                name,
+                                BigInteger.ONE,
+                                Date.from(now.minusSeconds(60)),
+                                Date.from(now.plusSeconds(3600)),
+                                name,
+                                keys.getPublic())
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        store.setKeyEntry(
-                "member", keys.getPrivate(), new char[0], new X509Certificate[] {certificate});
+        store.setKeyEntry("member", keys.getPrivate(), new char[0], new X509Certificate[] {certificate});
         KeyManagerFactory identity = KeyManagerFactory.getInstance("PKIX");
         identity.init(store, new char[0]);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(identity.getKeyManagers(), null, null);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext(
-                "/metrics",
-                exchange -> {
-                    if (exchange.getRequestURI().getQuery() != null) {
-                        exchange.getResponseHeaders().set("Connection", "close");
-                    }
-                    exchange.sendResponseHeaders(200, 0);
-                    exchange.getResponseBody().write(new byte[BODY_BYTES]);
-                    exchange.close();
-                });
+        server.createContext("/metrics", exchange -> {
+            if (exchange.getRequestURI().getQuery() != null) {
+                exchange.getResponseHeaders().set("Connection", "close");
+            }
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(new byte[BODY_BYTES]);
+            exchange.close();
+        });
         server.createContext("/silent", _ -> {});
         server.start();
     }
@@ -87,18 +80,16 @@ final class HttpConnectionTest {
     }
 
     private HttpConnection connect(String name) throws Exception {
-        var tls = Optional.of(SslContextBuilder.forClient().trustManager(certificate).build());
-        NettyBridge bridge =
-                new NettyBridge(
-                        Optional.empty(),
-                        () -> {
-                            dials.incrementAndGet();
-                            try {
-                                return SocketChannel.open(server.getAddress());
-                            } catch (IOException e) {
-                                throw Failure.of(Failure.Kind.FAILED, "cannot connect").cause(e);
-                            }
-                        });
+        var tls = Optional.of(
+                SslContextBuilder.forClient().trustManager(certificate).build());
+        NettyBridge bridge = new NettyBridge(Optional.empty(), () -> {
+            dials.incrementAndGet();
+            try {
+                return SocketChannel.open(server.getAddress());
+            } catch (IOException e) {
+                throw Failure.of(Failure.Kind.FAILED, "cannot connect").cause(e);
+            }
+        });
         return new HttpConnection(
                 bridge,
                 new HttpConnection.Server(name, name, server.getAddress().getPort(), () -> tls),
@@ -129,8 +120,7 @@ final class HttpConnectionTest {
     @Test
     void rejects_a_certificate_for_another_name() throws Exception {
         try (HttpConnection http = connect("other")) {
-            assertThatThrownBy(() -> http.get("/metrics", TIMEOUT))
-                    .hasMessageContaining("No name matching");
+            assertThatThrownBy(() -> http.get("/metrics", TIMEOUT)).hasMessageContaining("No name matching");
         }
     }
 

@@ -28,17 +28,16 @@ class PackagePlanTest {
             PackageArguments.State state,
             List<PackagePlan.Changed> observed,
             PackagePlan.Changed... earlier) {
-        PackageArguments args =
-                new PackageArguments(
-                        List.of(name),
-                        state,
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        Map.of(),
-                        0,
-                        Duration.ofMinutes(1));
+        PackageArguments args = new PackageArguments(
+                List.of(name),
+                state,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Map.of(),
+                0,
+                Duration.ofMinutes(1));
         return new PackagePlan(true, observed, Set.of(), Set.of())
                 .after(Arrays.asList(earlier), args)
                 .changes();
@@ -48,17 +47,15 @@ class PackagePlanTest {
     void a_package_that_an_earlier_task_installs_is_there() {
         List<PackagePlan.Changed> observed = List.of(INSTALLED);
 
-        assertThat(left("app", PackageArguments.State.PRESENT, observed, INSTALLED)).isEmpty();
-        assertThat(left("app", PackageArguments.State.LATEST, observed, INSTALLED)).isEmpty();
+        assertThat(left("app", PackageArguments.State.PRESENT, observed, INSTALLED))
+                .isEmpty();
+        assertThat(left("app", PackageArguments.State.LATEST, observed, INSTALLED))
+                .isEmpty();
         assertThat(left("app=1", PackageArguments.State.PRESENT, observed, INSTALLED))
                 .containsExactly(changed("app", "2", "1"));
-        assertThat(left("app=2*", PackageArguments.State.PRESENT, observed, INSTALLED)).isEmpty();
-        assertThat(
-                        left(
-                                "app=1.*",
-                                PackageArguments.State.PRESENT,
-                                List.of(),
-                                changed("app", "1.5", "2")))
+        assertThat(left("app=2*", PackageArguments.State.PRESENT, observed, INSTALLED))
+                .isEmpty();
+        assertThat(left("app=1.*", PackageArguments.State.PRESENT, List.of(), changed("app", "1.5", "2")))
                 .containsExactly(changed("app", "2", "1.5"));
         assertThat(left("app", PackageArguments.State.ABSENT, List.of(), INSTALLED))
                 .containsExactly(changed("app", "2", ""));
@@ -68,8 +65,10 @@ class PackagePlanTest {
     void a_package_that_an_earlier_task_removes_is_installed_again() {
         assertThat(left("app", PackageArguments.State.PRESENT, List.of(), REMOVED))
                 .containsExactly(changed("app", "", "1"));
-        assertThat(left("app", PackageArguments.State.ABSENT, List.of(REMOVED), REMOVED)).isEmpty();
-        assertThat(left("other", PackageArguments.State.PRESENT, List.of(), REMOVED)).isEmpty();
+        assertThat(left("app", PackageArguments.State.ABSENT, List.of(REMOVED), REMOVED))
+                .isEmpty();
+        assertThat(left("other", PackageArguments.State.PRESENT, List.of(), REMOVED))
+                .isEmpty();
     }
 
     @Test
@@ -86,7 +85,8 @@ class PackagePlanTest {
         PackagePlan.Changed removed = changed("kernel", "1", "");
         List<PackagePlan.Changed> observed = List.of(added, removed);
         assertThat(left("*", PackageArguments.State.LATEST, observed)).isEqualTo(observed);
-        assertThat(left("*", PackageArguments.State.LATEST, observed, added, removed)).isEmpty();
+        assertThat(left("*", PackageArguments.State.LATEST, observed, added, removed))
+                .isEmpty();
         assertThat(left("other", PackageArguments.State.PRESENT, List.of(), added, removed))
                 .isEmpty();
     }

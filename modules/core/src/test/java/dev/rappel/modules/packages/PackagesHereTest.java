@@ -32,28 +32,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script for packages, with tools of the test's own that only take notes. */
 class PackagesHereTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final PackageModule packages = new PackageModule();
 
     /** This machine, but for its packages; root, as far as the script can tell. */
-    private final LocalHost host =
-            new LocalHost() {
-                @Override
-                public ScriptResult run(Script script) throws InterruptedException {
-                    SequencedMap<String, Value> environment =
-                            new LinkedHashMap<>(script.environment());
-                    environment.put(
-                            "PATH", new Value.Text(folder.resolve("bin") + ":/usr/bin:/bin"));
-                    return super.run(
-                            new Script(
-                                    script.text()
-                                            .replace("/var/lib/", folder + "/")
-                                            .replace("/var/cache/", folder + "/"),
-                                    script.parameters(),
-                                    environment,
-                                    script.deadline()));
-                }
-            };
+    private final LocalHost host = new LocalHost() {
+        @Override
+        public ScriptResult run(Script script) throws InterruptedException {
+            SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
+            environment.put("PATH", new Value.Text(folder.resolve("bin") + ":/usr/bin:/bin"));
+            return super.run(new Script(
+                    script.text().replace("/var/lib/", folder + "/").replace("/var/cache/", folder + "/"),
+                    script.parameters(),
+                    environment,
+                    script.deadline()));
+        }
+    };
 
     @BeforeEach
     void debian() throws Exception {
@@ -63,17 +59,15 @@ class PackagesHereTest {
         tool("id", "echo 0");
         tool("apt-cache", "");
         tool("dpkg-query", "cat HERE/state 2>/dev/null");
-        tool(
-                "apt-get",
-                """
-                echo "$*" >> HERE/asked
-                case " $* " in
-                *" -s "*" install "*) echo 'Inst tool (1.0 lab [all])' ;;
-                *" -s "*" remove "*) echo 'Purg tool' ;;
-                *" install "*) echo installed 1.0 > HERE/state ;;
-                *" remove "*) rm HERE/state ;;
-                esac
-                """);
+        tool("apt-get", """
+            echo "$*" >> HERE/asked
+            case " $* " in
+            *" -s "*" install "*) echo 'Inst tool (1.0 lab [all])' ;;
+            *" -s "*" remove "*) echo 'Purg tool' ;;
+            *" install "*) echo installed 1.0 > HERE/state ;;
+            *" remove "*) rm HERE/state ;;
+            esac
+            """);
     }
 
     private void tool(String name, String text) throws Exception {
@@ -113,16 +107,13 @@ class PackagesHereTest {
     void recommended_packages_are_left_out_of_the_plan_and_of_the_change() throws Exception {
         Rounds.run(host, packages, call("{name: [tool], install_recommends: false}"));
 
-        assertThat(asked())
-                .hasSize(2)
-                .allMatch(line -> line.contains("--no-install-recommends install tool"));
+        assertThat(asked()).hasSize(2).allMatch(line -> line.contains("--no-install-recommends install tool"));
     }
 
     @Test
     void a_plan_goes_through_the_proxy_too() throws Exception {
         tool("apt-get", "echo \"$http_proxy\" >> HERE/asked; echo 'Inst tool (1.0 lab [all])'");
-        Change<PackagePlan> change =
-                Rounds.diff(host, packages, call("{name: [tool], environment: {http_proxy: p}}"));
+        Change<PackagePlan> change = Rounds.diff(host, packages, call("{name: [tool], environment: {http_proxy: p}}"));
         assertThat(change).isInstanceOf(Change.Some.class);
         assertThat(asked()).containsExactly("p");
     }
@@ -170,13 +161,12 @@ class PackagesHereTest {
                 .isInstanceOf(Change.None.class);
     }
 
-    private static final String SHIPPED_FILES =
-            "printf '%s\\n' /usr/bin/tool /lib/systemd/system/tool@.service /lib/systemd/system/idle.service /etc/init.d/legacy";
+    private static final String SHIPPED_FILES = "printf '%s\\n"
+            + "' /usr/bin/tool /lib/systemd/system/tool@.service /lib/systemd/system/idle.service"
+            + " /etc/init.d/legacy";
 
     private Act plannedWithActiveUnits(String yaml) throws Exception {
-        tool(
-                "systemctl",
-                "printf '%s loaded active running x\\n' tool@1.service legacy.service other.service");
+        tool("systemctl", "printf '%s loaded active running x\\n' tool@1.service legacy.service other.service");
         return ((Change.Some<PackagePlan>) Rounds.diff(host, packages, call(yaml)))
                 .acts()
                 .getFirst();
@@ -190,28 +180,21 @@ class PackagesHereTest {
 
     @Test
     void an_upgrade_or_removal_by_apt_declares_the_active_units_of_the_package() throws Exception {
-        tool(
-                "dpkg-query",
-                "if [ \"$1\" = -L ]; then " + SHIPPED_FILES + "; else echo installed 1.0; fi");
+        tool("dpkg-query", "if [ \"$1\" = -L ]; then " + SHIPPED_FILES + "; else echo installed 1.0; fi");
         tool("apt-get", "echo 'Inst tool [1.0] (2.0 lab [all])'");
         Act upgrade = plannedWithActiveUnits("{name: ['*'], state: latest}");
-        assertThat(upgrade.effects(Disruption.class))
-                .isEqualTo(ofShippedUnits(Disruption.Extent.UNKNOWN));
+        assertThat(upgrade.effects(Disruption.class)).isEqualTo(ofShippedUnits(Disruption.Extent.UNKNOWN));
         assertThat(upgrade.description()).contains("may restart tool@1.service");
 
         tool("apt-get", "echo 'Remv tool [1.0]'");
-        assertThat(
-                        plannedWithActiveUnits("{name: [tool], state: absent}")
-                                .effects(Disruption.class))
+        assertThat(plannedWithActiveUnits("{name: [tool], state: absent}").effects(Disruption.class))
                 .isEqualTo(ofShippedUnits(Disruption.Extent.LASTING));
     }
 
     @Test
     void an_upgrade_by_dnf_declares_the_active_units_of_the_package() throws Exception {
         Files.delete(folder.resolve("dpkg/status"));
-        tool(
-                "rpm",
-                "if [ \"$1\" = -ql ]; then " + SHIPPED_FILES + "; else echo rpm tool 1.0-1; fi");
+        tool("rpm", "if [ \"$1\" = -ql ]; then " + SHIPPED_FILES + "; else echo rpm tool 1.0-1; fi");
         tool("dnf", "printf 'Upgrading:\\n tool noarch 2.0-1 lab 1 k\\n'");
         assertThat(plannedWithActiveUnits("{name: ['*'], state: latest}").effects(Disruption.class))
                 .isEqualTo(ofShippedUnits(Disruption.Extent.UNKNOWN));
@@ -223,25 +206,16 @@ class PackagesHereTest {
                 "     replacing  tool-1.x.noarch 1.0-1.el9",
                 "   replacing next noarch 1.0-1 lab 1.0 KiB\n   replacing tool-1.x noarch 0:1.0-1.el9 lab 1.0 KiB"
             })
-    void a_package_that_dnf_obsoletes_is_removed_and_its_units_stop(String replacing)
-            throws Exception {
+    void a_package_that_dnf_obsoletes_is_removed_and_its_units_stop(String replacing) throws Exception {
         Files.delete(folder.resolve("dpkg/status"));
-        tool(
-                "rpm",
-                "case \"$*\" in '-ql tool-1.x') "
-                        + SHIPPED_FILES
-                        + " ;; *) echo rpm next 1.0-1 ;; esac");
+        tool("rpm", "case \"$*\" in '-ql tool-1.x') " + SHIPPED_FILES + " ;; *) echo rpm next 1.0-1 ;; esac");
         tool("dnf", "printf 'Upgrading:\\n next noarch 2.0-1 lab 1 k\\n" + replacing + "\\n'");
 
         Act act = plannedWithActiveUnits("{name: ['*'], state: latest}");
 
         assertThat(act.description().lines())
-                .startsWith(
-                        "next 1.0-1 → 2.0-1",
-                        "tool-1.x 1.0-1.el9 → removed",
-                        "stops legacy.service");
-        assertThat(act.effects(Disruption.class))
-                .isEqualTo(ofShippedUnits(Disruption.Extent.LASTING));
+                .startsWith("next 1.0-1 → 2.0-1", "tool-1.x 1.0-1.el9 → removed", "stops legacy.service");
+        assertThat(act.effects(Disruption.class)).isEqualTo(ofShippedUnits(Disruption.Extent.LASTING));
     }
 
     @Test
@@ -253,28 +227,21 @@ class PackagesHereTest {
     void a_transaction_that_yum_3_declines_is_a_plan() throws Exception {
         Files.delete(folder.resolve("dpkg/status"));
         tool("rpm", "exit 1");
-        tool(
-                "yum",
-                "printf 'Installing:\\n tool noarch 2.0-1 lab 1 k\\nExiting on user Command\\n'; exit 1");
+        tool("yum", "printf 'Installing:\\n tool noarch 2.0-1 lab 1 k\\nExiting on user Command\\n'; exit 1");
         assertThat(plannedWithActiveUnits("{name: [tool]}").description()).isEqualTo("tool 2.0-1");
     }
 
     @Test
-    void the_error_of_a_skipped_repository_neither_fails_the_plan_nor_hides_another()
-            throws Exception {
+    void the_error_of_a_skipped_repository_neither_fails_the_plan_nor_hides_another() throws Exception {
         Files.delete(folder.resolve("dpkg/status"));
         tool("rpm", "[ \"$3\" = installed ]");
-        tool(
-                "dnf",
-                """
-                echo "Error: Failed to download metadata for repo 'extra'" >&2
-                case $* in *"install typo") echo 'Error: Unable to find a match: typo' >&2; exit 1 ;; esac
-                """);
+        tool("dnf", """
+            echo "Error: Failed to download metadata for repo 'extra'" >&2
+            case $* in *"install typo") echo 'Error: Unable to find a match: typo' >&2; exit 1 ;; esac
+            """);
         assertThat(Rounds.diff(host, packages, call("{name: [installed], state: latest}")))
                 .isInstanceOf(Change.None.class);
-        assertThatThrownBy(() ->
-                        Rounds.diff(
-                                host, packages, call("{name: [installed, typo], state: latest}")))
+        assertThatThrownBy(() -> Rounds.diff(host, packages, call("{name: [installed, typo], state: latest}")))
                 .hasStackTraceContaining("Unable to find a match: typo");
     }
 }

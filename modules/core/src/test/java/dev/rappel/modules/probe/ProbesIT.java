@@ -21,8 +21,8 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.testkit.LabTest;
+import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -47,23 +47,23 @@ class ProbesIT {
     private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
 
     /** One authority, a certificate of its for the server's name, and one for a client. */
-    private static final String CERTIFICATES =
-            """
-            set -e
-            openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -days 2 \\
-              -subj /CN=authority
-            make() {
-              openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1.key \\
-                -out $1.csr -subj /CN=$1
-              echo "subjectAltName=$2" > $1.ext
-              openssl x509 -req -in $1.csr -CA ca.pem -CAkey ca.key -CAcreateserial -days 2 \\
-                -extfile $1.ext -out $1.pem
-            }
-            make server IP:127.0.0.1,DNS:localhost
-            make client DNS:client
-            """;
+    private static final String CERTIFICATES = """
+        set -e
+        openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -days 2 \\
+          -subj /CN=authority
+        make() {
+          openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1.key \\
+            -out $1.csr -subj /CN=$1
+          echo "subjectAltName=$2" > $1.ext
+          openssl x509 -req -in $1.csr -CA ca.pem -CAkey ca.key -CAcreateserial -days 2 \\
+            -extfile $1.ext -out $1.pem
+        }
+        make server IP:127.0.0.1,DNS:localhost
+        make client DNS:client
+        """;
 
-    @TempDir private static Path certificates;
+    @TempDir
+    private static Path certificates;
 
     private static DockerCli docker;
     private static LabHost host;
@@ -75,36 +75,33 @@ class ProbesIT {
 
     @BeforeAll
     static void up() throws Exception {
-        Process openssl =
-                new ProcessBuilder("sh", "-c", CERTIFICATES)
-                        .directory(certificates.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(certificates.resolve("log").toFile())
-                        .start();
+        Process openssl = new ProcessBuilder("sh", "-c", CERTIFICATES)
+                .directory(certificates.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(certificates.resolve("log").toFile())
+                .start();
         assertThat(openssl.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(openssl.exitValue()).isZero();
         docker = DockerCli.ready(CACHE, QUIET);
         HostOptions plain = HostOptions.standard();
-        host =
-                LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("plain", plain)), QUIET)
-                        .host("plain");
+        host = LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("plain", plain)), QUIET)
+                .host("plain");
         links = open();
         access = links.to("plain", RunAs.of("root"));
     }
 
     private static HostConnections open() {
         return HostConnections.open(
-                List.of(
-                        new SshTarget(
-                                host.name(),
-                                host.name(),
-                                OptionalInt.empty(),
-                                Optional.of(host.user()),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                List.of("-F", host.directory().sshConfig().toString()),
-                                Optional.empty())),
+                List.of(new SshTarget(
+                        host.name(),
+                        host.name(),
+                        OptionalInt.empty(),
+                        Optional.of(host.user()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of("-F", host.directory().sshConfig().toString()),
+                        Optional.empty())),
                 KeyPassphraseSource.NONE);
     }
 
@@ -121,16 +118,15 @@ class ProbesIT {
     }
 
     private static ModuleCall<WaitForArguments> port(int port, String regex, int timeout) {
-        return ModuleCall.of(
-                new WaitForArguments(
-                        "127.0.0.1",
-                        Optional.of(port),
-                        Optional.empty(),
-                        WaitForArguments.State.STARTED,
-                        Optional.of(regex).filter(r -> !r.isEmpty()),
-                        timeout,
-                        0,
-                        5));
+        return ModuleCall.of(new WaitForArguments(
+                "127.0.0.1",
+                Optional.of(port),
+                Optional.empty(),
+                WaitForArguments.State.STARTED,
+                Optional.of(regex).filter(r -> !r.isEmpty()),
+                timeout,
+                0,
+                5));
     }
 
     private static ModuleCall<UriArguments> get(String url, String... files) throws Exception {
@@ -140,28 +136,25 @@ class ProbesIT {
             Path path = certificates.resolve(both[1]);
             contents.put(both[0], new FileContent.Local(path, "", Files.size(path)));
         }
-        UriArguments args =
-                new UriArguments(
-                        url,
-                        "GET",
-                        List.of(200),
-                        Optional.empty(),
-                        UriArguments.BodyFormat.RAW,
-                        Map.of(),
-                        10,
-                        true,
-                        true,
-                        Optional.empty(),
-                        Optional.of("client.pem").filter(f -> contents.containsKey("client_cert")),
-                        Optional.empty());
+        UriArguments args = new UriArguments(
+                url,
+                "GET",
+                List.of(200),
+                Optional.empty(),
+                UriArguments.BodyFormat.RAW,
+                Map.of(),
+                10,
+                true,
+                true,
+                Optional.empty(),
+                Optional.of("client.pem").filter(f -> contents.containsKey("client_cert")),
+                Optional.empty());
         return new ModuleCall<>(args, Map.of(), Map.of(), contents, Set.of(), Optional.empty());
     }
 
     private Failure fails(ModuleCall<UriArguments> call) {
         Failure failure =
-                catchThrowableOfType(
-                        Failure.class,
-                        () -> uri.act(access, call, Act.quiet(Act.Kind.CHECK, "", "")));
+                catchThrowableOfType(Failure.class, () -> uri.act(access, call, Act.quiet(Act.Kind.CHECK, "", "")));
         assertThat(failure).as("it must fail").isNotNull();
         return failure;
     }
@@ -187,9 +180,7 @@ class ProbesIT {
         ModuleCall<WaitForArguments> closed = port(1, "", 1);
         assertThat(Rounds.diff(access, waits, closed)).isInstanceOf(Change.Some.class);
         Failure failure =
-                catchThrowableOfType(
-                        Failure.class,
-                        () -> waits.act(access, closed, Act.quiet(Act.Kind.CHECK, "", "")));
+                catchThrowableOfType(Failure.class, () -> waits.act(access, closed, Act.quiet(Act.Kind.CHECK, "", "")));
         assertThat(failure.what()).contains("timed out after 1s");
         assertThat(failure.why()).contains("it accepts no connection");
     }
@@ -197,17 +188,15 @@ class ProbesIT {
     @Test
     void a_file_on_the_host_is_waited_for_by_the_host_itself() throws Exception {
         out("systemd-run --quiet --collect sh -c 'sleep 1; echo 2.0.0 > /run/version'");
-        ModuleCall<WaitForArguments> call =
-                ModuleCall.of(
-                        new WaitForArguments(
-                                "127.0.0.1",
-                                Optional.empty(),
-                                Optional.of("/run/version"),
-                                WaitForArguments.State.STARTED,
-                                Optional.of("^2\\.0\\.0$"),
-                                60,
-                                0,
-                                5));
+        ModuleCall<WaitForArguments> call = ModuleCall.of(new WaitForArguments(
+                "127.0.0.1",
+                Optional.empty(),
+                Optional.of("/run/version"),
+                WaitForArguments.State.STARTED,
+                Optional.of("^2\\.0\\.0$"),
+                60,
+                0,
+                5));
         Rounds.run(access, waits, call);
         assertThat(Rounds.diff(access, waits, call)).isInstanceOf(Change.None.class);
     }
@@ -215,9 +204,7 @@ class ProbesIT {
     @Test
     void a_host_whose_sshd_forwards_nothing_is_asked_all_the_same() throws Exception {
         // Not a reload: that is over before sshd listens again.
-        out(
-                "echo 'AllowTcpForwarding no' > /etc/ssh/sshd_config.d/00-no.conf;"
-                        + " systemctl restart ssh");
+        out("echo 'AllowTcpForwarding no' > /etc/ssh/sshd_config.d/00-no.conf;" + " systemctl restart ssh");
         try (HostConnections strict = open()) {
             HostAccess there = strict.to("plain", RunAs.LOGIN);
             assertThat(Rounds.diff(there, waits, port(host.port(), "^SSH-2\\.0-", 10)))
@@ -231,8 +218,7 @@ class ProbesIT {
     @Test
     void a_server_with_a_certificate_of_our_authority_is_believed_and_no_other() throws Exception {
         serve(8443, "");
-        UriResult sight =
-                Rounds.observe(access, uri, get("https://127.0.0.1:8443/", "ca_path=ca.pem"));
+        UriResult sight = Rounds.observe(access, uri, get("https://127.0.0.1:8443/", "ca_path=ca.pem"));
         assertThat(sight.status()).isEqualTo(200);
         assertThat(String.valueOf(sight.result().fields().get("content"))).contains("s_server");
         assertThat(fails(get("https://127.0.0.1:8443/")).why()).contains("certificate_unknown");
@@ -244,16 +230,15 @@ class ProbesIT {
     @Test
     void a_server_that_asks_who_we_are_is_told() throws Exception {
         serve(8444, "-Verify 1 -verify_return_error");
-        assertThat(
-                        Rounds.observe(
-                                        access,
-                                        uri,
-                                        get(
-                                                "https://localhost:8444/",
-                                                "ca_path=ca.pem",
-                                                "client_cert=client.pem",
-                                                "client_key=client.key"))
-                                .status())
+        assertThat(Rounds.observe(
+                                access,
+                                uri,
+                                get(
+                                        "https://localhost:8444/",
+                                        "ca_path=ca.pem",
+                                        "client_cert=client.pem",
+                                        "client_key=client.key"))
+                        .status())
                 .isEqualTo(200);
         assertThat(fails(get("https://localhost:8444/", "ca_path=ca.pem")).why())
                 .contains("certificate_required");

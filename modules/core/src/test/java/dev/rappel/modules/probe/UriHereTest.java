@@ -56,17 +56,16 @@ class UriHereTest {
 
     private void answer(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        asked.add(
-                exchange.getRequestMethod()
-                        + " "
-                        + exchange.getRequestURI()
-                        + (body.isEmpty() ? "" : " " + body)
-                        + Optional.ofNullable(exchange.getRequestHeaders().getFirst("Content-Type"))
-                                .map(t -> " as " + t)
-                                .orElse("")
-                        + Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Word"))
-                                .map(w -> " word " + w)
-                                .orElse(""));
+        asked.add(exchange.getRequestMethod()
+                + " "
+                + exchange.getRequestURI()
+                + (body.isEmpty() ? "" : " " + body)
+                + Optional.ofNullable(exchange.getRequestHeaders().getFirst("Content-Type"))
+                        .map(t -> " as " + t)
+                        .orElse("")
+                + Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Word"))
+                        .map(w -> " word " + w)
+                        .orElse(""));
         switch (exchange.getRequestURI().getPath()) {
             case "/json" -> {
                 exchange.getResponseHeaders().add("Content-Type", "application/json");
@@ -90,12 +89,10 @@ class UriHereTest {
         }
     }
 
-    private static void say(HttpExchange exchange, int status, String text, boolean chunked)
-            throws IOException {
+    private static void say(HttpExchange exchange, int status, String text, boolean chunked) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         boolean head = exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(
-                status, chunked ? 0 : bytes.length == 0 || head ? -1 : bytes.length);
+        exchange.sendResponseHeaders(status, chunked ? 0 : bytes.length == 0 || head ? -1 : bytes.length);
         if (!head) {
             exchange.getResponseBody().write(bytes);
         }
@@ -104,22 +101,21 @@ class UriHereTest {
 
     private static ModuleCall<UriArguments> call(
             String method, String url, List<Integer> statuses, Optional<Value> body) {
-        return ModuleCall.of(
-                new UriArguments(
-                        url,
-                        method,
-                        statuses,
-                        body,
-                        body.isPresent() && !(body.get() instanceof Value.Text)
-                                ? UriArguments.BodyFormat.JSON
-                                : UriArguments.BodyFormat.RAW,
-                        Map.of("X-Word", "hello"),
-                        2,
-                        true,
-                        true,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()));
+        return ModuleCall.of(new UriArguments(
+                url,
+                method,
+                statuses,
+                body,
+                body.isPresent() && !(body.get() instanceof Value.Text)
+                        ? UriArguments.BodyFormat.JSON
+                        : UriArguments.BodyFormat.RAW,
+                Map.of("X-Word", "hello"),
+                2,
+                true,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private ModuleCall<UriArguments> get(String path) {
@@ -133,16 +129,12 @@ class UriHereTest {
     }
 
     private List<Act> acts(ModuleCall<UriArguments> call) throws Exception {
-        return Rounds.diff(host, module, call) instanceof Change.Some<UriResult> some
-                ? some.acts()
-                : List.of();
+        return Rounds.diff(host, module, call) instanceof Change.Some<UriResult> some ? some.acts() : List.of();
     }
 
     private Failure fails(ModuleCall<UriArguments> call) {
         Failure failure =
-                catchThrowableOfType(
-                        Failure.class,
-                        () -> module.act(host, call, Act.quiet(Act.Kind.CHECK, "", "")));
+                catchThrowableOfType(Failure.class, () -> module.act(host, call, Act.quiet(Act.Kind.CHECK, "", "")));
         assertThat(failure).as("it must fail").isNotNull();
         return failure;
     }
@@ -163,19 +155,14 @@ class UriHereTest {
         wanted.put("ok", new Value.Bool(true));
         wanted.put(
                 "members",
-                new Value.ListValue(
-                        List.of(
-                                new Value.Int(1),
-                                new Value.Decimal(2.5),
-                                new Value.Nothing(),
-                                new Value.Text("drei"))));
+                new Value.ListValue(List.of(
+                        new Value.Int(1), new Value.Decimal(2.5), new Value.Nothing(), new Value.Text("drei"))));
         assertThat(result(get("/json"))).containsEntry("json", new Value.MapValue(wanted));
     }
 
     @Test
     void an_answer_in_chunks_is_put_together() throws Exception {
-        assertThat(result(get("/chunked")).get("content"))
-                .isEqualTo(new Value.Text("x".repeat(100_000) + "end"));
+        assertThat(result(get("/chunked")).get("content")).isEqualTo(new Value.Text("x".repeat(100_000) + "end"));
     }
 
     @Test
@@ -188,8 +175,7 @@ class UriHereTest {
 
     @Test
     void a_question_is_followed_elsewhere_unless_that_is_the_wanted_answer() throws Exception {
-        assertThat(result(get("/moved")))
-                .containsEntry("url", new Value.Text(base + "/json?from=moved"));
+        assertThat(result(get("/moved"))).containsEntry("url", new Value.Text(base + "/json?from=moved"));
         assertThat(result(call("GET", base + "/moved", List.of(302), Optional.empty())))
                 .containsEntry("status", new Value.Int(302));
         assertThat(fails(get("/round")).why()).contains("too many redirects");
@@ -198,8 +184,7 @@ class UriHereTest {
     @Test
     void another_status_is_a_check_that_fails_with_what_the_page_says() throws Exception {
         ModuleCall<UriArguments> call = get("/down");
-        assertThat(acts(call))
-                .containsExactly(Act.quiet(Act.Kind.CHECK, base + "/down", "returns 200"));
+        assertThat(acts(call)).containsExactly(Act.quiet(Act.Kind.CHECK, base + "/down", "returns 200"));
         Failure failure = fails(call);
         assertThat(failure.what()).isEqualTo(base + "/down returned 503");
         assertThat(failure.evidence()).containsExactly("the disk is full");
@@ -220,19 +205,11 @@ class UriHereTest {
         var fields = new LinkedHashMap<String, Value>();
         fields.put("drain", new Value.Bool(true));
         fields.put("key", new Value.Secret(new Value.Text("hunter2")));
-        var round =
-                Rounds.run(
-                        host,
-                        module,
-                        call(
-                                "POST",
-                                base + "/drain",
-                                List.of(200),
-                                Optional.of(new Value.MapValue(fields))));
+        var round = Rounds.run(
+                host, module, call("POST", base + "/drain", List.of(200), Optional.of(new Value.MapValue(fields))));
         assertThat(asked)
                 .containsExactly(
-                        "POST /drain {\"drain\":true,\"key\":\"hunter2\"} as application/json word"
-                                + " hello");
+                        "POST /drain {\"drain\":true,\"key\":\"hunter2\"} as application/json word" + " hello");
         assertThat(round.acts()).allMatch(a -> a.kind() == Act.Kind.CHANGE);
         assertThat(round.undo()).isInstanceOf(Undo.Impossible.class);
         assertThat(round.result().fields()).containsEntry("status", new Value.Int(200));
@@ -263,28 +240,21 @@ class UriHereTest {
     void what_is_no_whole_answer_is_told(String words) throws Exception {
         String[] both = words.split("\\|", 2);
         try (ServerSocket odd = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual()
-                    .start(() -> {
-                        try {
-                            var socket = odd.accept();
-                            // What is left unread would end the connection before its answer.
-                            var request =
-                                    new BufferedReader(
-                                            new InputStreamReader(
-                                                    socket.getInputStream(),
-                                                    StandardCharsets.US_ASCII));
-                            while (!request.readLine().isEmpty()) {}
-                            socket.getOutputStream()
-                                    .write(
-                                            both[0].replace("#", "")
-                                                    .getBytes(StandardCharsets.UTF_8));
-                            if (both[0].endsWith("#")) {
-                                socket.close();
-                            }
-                        } catch (IOException gone) {
-                            // The client has seen enough.
-                        }
-                    });
+            Thread.ofVirtual().start(() -> {
+                try {
+                    var socket = odd.accept();
+                    // What is left unread would end the connection before its answer.
+                    var request = new BufferedReader(
+                            new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+                    while (!request.readLine().isEmpty()) {}
+                    socket.getOutputStream().write(both[0].replace("#", "").getBytes(StandardCharsets.UTF_8));
+                    if (both[0].endsWith("#")) {
+                        socket.close();
+                    }
+                } catch (IOException gone) {
+                    // The client has seen enough.
+                }
+            });
             String url = "http://127.0.0.1:" + odd.getLocalPort() + "/";
             Failure failure = fails(call("GET", url, List.of(200), Optional.empty()));
             assertThat(failure.why()).contains(both[1]);
@@ -295,10 +265,8 @@ class UriHereTest {
     void a_secret_address_is_shown_nowhere() throws Exception {
         ModuleCall<UriArguments> open = get("/down?key=hunter2");
         ModuleCall<UriArguments> call =
-                new ModuleCall<>(
-                        open.args(), Map.of(), Map.of(), Map.of(), Set.of("url"), Optional.empty());
-        assertThat(acts(call))
-                .containsExactly(Act.quiet(Act.Kind.CHECK, "an address", "returns 200"));
+                new ModuleCall<>(open.args(), Map.of(), Map.of(), Map.of(), Set.of("url"), Optional.empty());
+        assertThat(acts(call)).containsExactly(Act.quiet(Act.Kind.CHECK, "an address", "returns 200"));
         Failure failure = fails(call);
         assertThat(failure.getMessage()).doesNotContain("hunter2");
         assertThat(failure.evidence()).isEmpty();
@@ -306,20 +274,19 @@ class UriHereTest {
 
     @Test
     void a_header_that_would_make_two_is_refused() {
-        assertThatThrownBy(() ->
-                        new UriArguments(
-                                "http://h/",
-                                "GET",
-                                List.of(200),
-                                Optional.empty(),
-                                UriArguments.BodyFormat.RAW,
-                                Map.of("X-A", "b\r\nX-C: d"),
-                                2,
-                                true,
-                                true,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty()))
+        assertThatThrownBy(() -> new UriArguments(
+                        "http://h/",
+                        "GET",
+                        List.of(200),
+                        Optional.empty(),
+                        UriArguments.BodyFormat.RAW,
+                        Map.of("X-A", "b\r\nX-C: d"),
+                        2,
+                        true,
+                        true,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("X-A");
     }

@@ -50,30 +50,28 @@ class WaitForHereTest {
 
     private static ModuleCall<WaitForArguments> file(
             Path path, WaitForArguments.State state, String regex, int timeout) {
-        return ModuleCall.of(
-                new WaitForArguments(
-                        "127.0.0.1",
-                        Optional.empty(),
-                        Optional.of(path.toString()),
-                        state,
-                        Optional.of(regex).filter(r -> !r.isEmpty()),
-                        timeout,
-                        0,
-                        5));
+        return ModuleCall.of(new WaitForArguments(
+                "127.0.0.1",
+                Optional.empty(),
+                Optional.of(path.toString()),
+                state,
+                Optional.of(regex).filter(r -> !r.isEmpty()),
+                timeout,
+                0,
+                5));
     }
 
     private static ModuleCall<WaitForArguments> port(
             int port, WaitForArguments.State state, String regex, int timeout) {
-        return ModuleCall.of(
-                new WaitForArguments(
-                        "127.0.0.1",
-                        Optional.of(port),
-                        Optional.empty(),
-                        state,
-                        Optional.of(regex).filter(r -> !r.isEmpty()),
-                        timeout,
-                        0,
-                        1));
+        return ModuleCall.of(new WaitForArguments(
+                "127.0.0.1",
+                Optional.of(port),
+                Optional.empty(),
+                state,
+                Optional.of(regex).filter(r -> !r.isEmpty()),
+                timeout,
+                0,
+                1));
     }
 
     private static void write(Path file, String text) {
@@ -117,15 +115,13 @@ class WaitForHereTest {
     }
 
     @Test
-    void a_file_that_comes_is_waited_for_and_what_is_waited_for_is_told(@TempDir Path here)
-            throws Exception {
+    void a_file_that_comes_is_waited_for_and_what_is_waited_for_is_told(@TempDir Path here) throws Exception {
         Path ready = here.resolve("it's ready");
         host.meanwhile = () -> write(ready, "");
         var round = Rounds.run(host, module, file(ready, WaitForArguments.State.PRESENT, "", 20));
         assertThat(round.acts()).allMatch(a -> a.kind() == Act.Kind.CHECK);
         assertThat(round.result().fields().get("state")).isEqualTo(new Value.Text("present"));
-        assertThat(host.said)
-                .containsExactly("waiting until " + ready + " exists (0/20s): it does not exist");
+        assertThat(host.said).containsExactly("waiting until " + ready + " exists (0/20s): it does not exist");
         assertThat(host.pauses).allMatch(p -> p.toMillis() <= 50);
     }
 
@@ -137,24 +133,20 @@ class WaitForHereTest {
         var call = file(version, WaitForArguments.State.STARTED, "^2\\.0\\.0$", 20);
         assertThat(description(Rounds.diff(host, module, call))).isEqualTo("matches `^2\\.0\\.0$`");
         Rounds.run(host, module, call);
-        assertThat(host.said.getFirst())
-                .endsWith("it exists with 6 characters, and does not match");
+        assertThat(host.said.getFirst()).endsWith("it exists with 6 characters, and does not match");
     }
 
     @Test
-    void a_file_that_changes_while_the_host_is_looking_is_seen_at_once(@TempDir Path here)
-            throws Exception {
+    void a_file_that_changes_while_the_host_is_looking_is_seen_at_once(@TempDir Path here) throws Exception {
         Path ready = here.resolve("ready");
-        Thread later =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            try {
-                                Thread.sleep(300);
-                            } catch (InterruptedException e) {
-                                return;
-                            }
-                            write(ready, "");
-                        });
+        Thread later = Thread.ofVirtual().start(() -> {
+            try {
+                Thread.sleep(300);
+            } catch (InterruptedException e) {
+                return;
+            }
+            write(ready, "");
+        });
         Rounds.run(host, module, file(ready, WaitForArguments.State.STARTED, "", 30));
         later.join();
         // The look beforehand, one that tells what is there, one that waits on the host, the proof.
@@ -179,8 +171,7 @@ class WaitForHereTest {
         Path never = here.resolve("never");
         Failure failure = fails(file(never, WaitForArguments.State.STARTED, "", 1));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
-        assertThat(failure.what())
-                .isEqualTo("timed out after 1s waiting until " + never + " exists");
+        assertThat(failure.what()).isEqualTo("timed out after 1s waiting until " + never + " exists");
         assertThat(failure.why()).isEqualTo("it does not exist");
         assertThat(failure.help()).contains("raise `timeout`");
     }
@@ -189,20 +180,18 @@ class WaitForHereTest {
     void a_port_that_opens_is_waited_for_and_one_that_is_open_is_not() throws Exception {
         int port = free();
         List<ServerSocket> opened = new ArrayList<>();
-        host.meanwhile =
-                () -> {
-                    if (opened.isEmpty()) {
-                        opened.add(listen(port));
-                    }
-                };
+        host.meanwhile = () -> {
+            if (opened.isEmpty()) {
+                opened.add(listen(port));
+            }
+        };
         var call = port(port, WaitForArguments.State.STARTED, "", 20);
         assertThat(description(Rounds.diff(host, module, call))).isEqualTo("accepts connections");
         Rounds.run(host, module, call);
         assertThat(host.said.getFirst()).contains("it accepts no connection: Connection refused");
         assertThat(Rounds.diff(host, module, call)).isInstanceOf(Change.None.class);
         var closed = port(port, WaitForArguments.State.STOPPED, "", 20);
-        assertThat(description(Rounds.diff(host, module, closed)))
-                .isEqualTo("accepts no connections");
+        assertThat(description(Rounds.diff(host, module, closed))).isEqualTo("accepts no connections");
         opened.getFirst().close();
         assertThat(Rounds.diff(host, module, closed)).isInstanceOf(Change.None.class);
     }
@@ -210,18 +199,16 @@ class WaitForHereTest {
     @Test
     void a_ports_first_words_have_to_match_and_silence_is_told_from_other_words() throws Exception {
         try (ServerSocket server = listen(0)) {
-            Thread.ofVirtual()
-                    .start(() -> {
-                        while (true) {
-                            try {
-                                var socket = server.accept();
-                                socket.getOutputStream()
-                                        .write("220 mail\r\n".getBytes(StandardCharsets.UTF_8));
-                            } catch (IOException e) {
-                                return;
-                            }
-                        }
-                    });
+            Thread.ofVirtual().start(() -> {
+                while (true) {
+                    try {
+                        var socket = server.accept();
+                        socket.getOutputStream().write("220 mail\r\n".getBytes(StandardCharsets.UTF_8));
+                    } catch (IOException e) {
+                        return;
+                    }
+                }
+            });
             int port = server.getLocalPort();
             var right = port(port, WaitForArguments.State.STARTED, "^220 ", 5);
             assertThat(Rounds.diff(host, module, right)).isInstanceOf(Change.None.class);
@@ -229,30 +216,21 @@ class WaitForHereTest {
             assertThat(wrong.why()).isEqualTo("it sent \"220 mail\" and then nothing more");
         }
         try (ServerSocket silent = listen(0)) {
-            Failure failure =
-                    fails(port(silent.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
+            Failure failure = fails(port(silent.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
             assertThat(failure.why()).isEqualTo("it accepts connections but sends nothing");
         }
     }
 
     @Test
     void a_connection_that_is_gone_is_not_taken_for_a_closed_port() {
-        Watched lost =
-                new Watched() {
-                    @Override
-                    public java.nio.channels.ByteChannel connect(
-                            String address, int port, Duration deadline) throws Failure {
-                        throw Failure.of(Failure.Kind.UNREACHABLE, "the connection is gone");
-                    }
-                };
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class,
-                        () ->
-                                Rounds.diff(
-                                        lost,
-                                        module,
-                                        port(1, WaitForArguments.State.STOPPED, "", 5)));
+        Watched lost = new Watched() {
+            @Override
+            public java.nio.channels.ByteChannel connect(String address, int port, Duration deadline) throws Failure {
+                throw Failure.of(Failure.Kind.UNREACHABLE, "the connection is gone");
+            }
+        };
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> Rounds.diff(lost, module, port(1, WaitForArguments.State.STOPPED, "", 5)));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
     }
 }

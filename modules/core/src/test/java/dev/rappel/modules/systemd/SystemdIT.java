@@ -26,11 +26,11 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.modules.Arguments;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.modules.file.CopyArguments;
 import dev.rappel.modules.file.CopyModule;
 import dev.rappel.modules.file.path.FileDestinationArguments;
 import dev.rappel.testkit.LabTest;
+import dev.rappel.testkit.Rounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,14 +50,13 @@ class SystemdIT {
     private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
 
     /** Runs until it is ended; what it was started with is in a file then. */
-    private static final String PROGRAM =
-            """
-            #!/bin/sh
-            # program one
-            echo "$WORD" > "/run/$NAME.word"
-            trap 'exit 0' TERM
-            while :; do sleep 1 & wait $!; done
-            """;
+    private static final String PROGRAM = """
+        #!/bin/sh
+        # program one
+        echo "$WORD" > "/run/$NAME.word"
+        trap 'exit 0' TERM
+        while :; do sleep 1 & wait $!; done
+        """;
 
     private static DockerCli docker;
     private static LabHost host;
@@ -72,20 +71,18 @@ class SystemdIT {
     static void up() throws Exception {
         docker = DockerCli.ready(CACHE, QUIET);
         HostOptions odd = HostOptions.standard().withGermanLocale().withNoexecTmp();
-        host =
-                LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("odd", odd)), QUIET)
-                        .host("odd");
-        SshTarget target =
-                new SshTarget(
-                        host.name(),
-                        host.name(),
-                        OptionalInt.empty(),
-                        Optional.of(host.user()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of("-F", host.directory().sshConfig().toString()),
-                        Optional.empty());
+        host = LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("odd", odd)), QUIET)
+                .host("odd");
+        SshTarget target = new SshTarget(
+                host.name(),
+                host.name(),
+                OptionalInt.empty(),
+                Optional.of(host.user()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of("-F", host.directory().sshConfig().toString()),
+                Optional.empty());
         links = HostConnections.open(List.of(target), KeyPassphraseSource.NONE);
         root = links.to("odd", RunAs.of("root"));
         user = links.to("odd", RunAs.LOGIN);
@@ -119,17 +116,16 @@ class SystemdIT {
 
     private static String unit(String name, String more) {
         return """
-        [Unit]
-        Description=%1$s
-        [Service]
-        Environment=NAME=%1$s
-        ExecStart=%2$s
-        Restart=on-failure
-        %3$s
-        [Install]
-        WantedBy=multi-user.target
-        """
-                .formatted(name, program(name), more);
+            [Unit]
+            Description=%1$s
+            [Service]
+            Environment=NAME=%1$s
+            ExecStart=%2$s
+            Restart=on-failure
+            %3$s
+            [Install]
+            WantedBy=multi-user.target
+            """.formatted(name, program(name), more);
     }
 
     private static SystemdArguments started(String name) {
@@ -137,10 +133,7 @@ class SystemdIT {
     }
 
     private static SystemdArguments args(
-            String name,
-            SystemdArguments.State state,
-            Map<String, String> dropIns,
-            List<String> reads) {
+            String name, SystemdArguments.State state, Map<String, String> dropIns, List<String> reads) {
         return new SystemdArguments(
                 Optional.of(name),
                 Optional.of(state),
@@ -152,8 +145,7 @@ class SystemdIT {
                 Optional.of(Duration.ofSeconds(30)));
     }
 
-    private static SystemdArguments file(
-            String name, Optional<Boolean> enabled, Optional<Boolean> masked) {
+    private static SystemdArguments file(String name, Optional<Boolean> enabled, Optional<Boolean> masked) {
         return new SystemdArguments(
                 Optional.of(name),
                 Optional.empty(),
@@ -178,41 +170,32 @@ class SystemdIT {
     }
 
     private static ModuleCall<CopyArguments> content(String dest, String text) {
-        return ModuleCall.of(
-                new CopyArguments(
-                        Optional.empty(),
-                        Optional.of(text),
-                        new FileDestinationArguments(
-                                dest,
-                                Optional.empty(),
-                                Optional.empty(),
-                                FileMode.parse("0755"),
-                                Optional.empty(),
-                                true),
-                        Optional.empty()));
+        return ModuleCall.of(new CopyArguments(
+                Optional.empty(),
+                Optional.of(text),
+                new FileDestinationArguments(
+                        dest, Optional.empty(), Optional.empty(), FileMode.parse("0755"), Optional.empty(), true),
+                Optional.empty()));
     }
 
     @Test
-    void a_service_is_started_and_enabled_and_then_one_question_tells_that_all_is_well()
-            throws Exception {
+    void a_service_is_started_and_enabled_and_then_one_question_tells_that_all_is_well() throws Exception {
         install("once", PROGRAM, "Environment=WORD=hello");
-        var both =
-                new SystemdArguments(
-                        Optional.of("once"),
-                        Optional.of(SystemdArguments.State.STARTED),
-                        Optional.of(true),
-                        Optional.empty(),
-                        Map.of(),
-                        List.of(),
-                        true,
-                        Optional.of(Duration.ofSeconds(30)));
+        var both = new SystemdArguments(
+                Optional.of("once"),
+                Optional.of(SystemdArguments.State.STARTED),
+                Optional.of(true),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                true,
+                Optional.of(Duration.ofSeconds(30)));
         var round = Rounds.run(root, module, ModuleCall.of(both));
         assertThat(words(round.acts())).containsExactly("CHANGE enable", "CHANGE start");
         assertThat(out("systemctl is-active once; systemctl is-enabled once; cat /run/once.word"))
                 .isEqualTo("active\nenabled\nhello");
         assertThat(round.result().fields().get("restarted")).isEqualTo(new Value.Bool(false));
-        assertThat(module.observe(ModuleCall.of(both)))
-                .isInstanceOf(ObservationMethod.Scripted.class);
+        assertThat(module.observe(ModuleCall.of(both))).isInstanceOf(ObservationMethod.Scripted.class);
         settled(both);
         Rounds.undo(root, round.undo());
         assertThat(out("systemctl is-active once; systemctl is-enabled once; :"))
@@ -222,8 +205,7 @@ class SystemdIT {
     @Test
     void a_program_that_is_replaced_by_rename_is_restarted_exactly_once() throws Exception {
         install("binary", PROGRAM, "");
-        String swap =
-                "cp /usr/bin/sleep \"$1.new\" && printf %s \"$2\" >> \"$1.new\" && mv \"$1.new\" \"$1\"";
+        String swap = "cp /usr/bin/sleep \"$1.new\" && printf %s \"$2\" >> \"$1.new\" && mv \"$1.new\" \"$1\"";
         host.putText(
                 unit("binary", "").replace(program("binary"), program("binary") + " infinity"),
                 unitPath("binary"),
@@ -243,8 +225,7 @@ class SystemdIT {
     }
 
     @Test
-    void a_service_that_somebody_else_started_is_restarted_only_when_it_is_older_than_its_files()
-            throws Exception {
+    void a_service_that_somebody_else_started_is_restarted_only_when_it_is_older_than_its_files() throws Exception {
         install("others", PROGRAM, "");
         out("sleep 0.3; systemctl daemon-reload; systemctl start others");
         settled(started("others"));
@@ -262,8 +243,7 @@ class SystemdIT {
     @Test
     void a_change_of_unit_environment_file_or_own_file_needs_one_restart_each() throws Exception {
         install("files", PROGRAM, "EnvironmentFile=-/etc/files.env");
-        var args =
-                args("files", SystemdArguments.State.STARTED, Map.of(), List.of("/etc/files.conf"));
+        var args = args("files", SystemdArguments.State.STARTED, Map.of(), List.of("/etc/files.conf"));
         assertThat(run(args)).containsExactly("CHANGE start");
         host.putText("WORD=first\n", "/etc/files.env", "644", "root:root");
         assertThat(run(args)).containsExactly("INTERRUPT restart");
@@ -274,8 +254,7 @@ class SystemdIT {
         settled(args);
         out("touch /etc/files.env /etc/files.conf");
         settled(args);
-        host.putText(
-                unit("files", "Environment=WORD=second"), unitPath("files"), "644", "root:root");
+        host.putText(unit("files", "Environment=WORD=second"), unitPath("files"), "644", "root:root");
         assertThat(run(args)).containsExactly("INTERRUPT restart");
         assertThat(out("cat /run/files.word; systemctl show --value -p NeedDaemonReload files"))
                 .isEqualTo("second\nno");
@@ -286,15 +265,13 @@ class SystemdIT {
     void a_drop_in_is_written_takes_effect_and_goes_again() throws Exception {
         install("drop", PROGRAM, "Environment=WORD=plain");
         run(started("drop"));
-        var wanted =
-                args(
-                        "drop",
-                        SystemdArguments.State.STARTED,
-                        Map.of("10-word.conf", "[Service]\nEnvironment=WORD=dropped\n"),
-                        List.of());
+        var wanted = args(
+                "drop",
+                SystemdArguments.State.STARTED,
+                Map.of("10-word.conf", "[Service]\nEnvironment=WORD=dropped\n"),
+                List.of());
         var round = Rounds.run(root, module, ModuleCall.of(wanted));
-        assertThat(words(round.acts()))
-                .containsExactly("CREATE new, 0644, root:root", "INTERRUPT restart");
+        assertThat(words(round.acts())).containsExactly("CREATE new, 0644, root:root", "INTERRUPT restart");
         assertThat(out("cat /run/drop.word")).isEqualTo("dropped");
         settled(wanted);
         Rounds.undo(root, round.undo());
@@ -310,13 +287,11 @@ class SystemdIT {
         var enable = file("states", Optional.of(true), Optional.empty());
         assertThat(run(enable)).containsExactly("CHANGE enable");
         settled(enable);
-        assertThat(run(file("states", Optional.of(false), Optional.empty())))
-                .containsExactly("CHANGE disable");
+        assertThat(run(file("states", Optional.of(false), Optional.empty()))).containsExactly("CHANGE disable");
         var mask = file("states", Optional.empty(), Optional.of(true));
         var round = Rounds.run(root, module, ModuleCall.of(mask));
         assertThat(out("systemctl is-enabled states; :")).isEqualTo("masked");
-        assertThat(Rounds.diff(root, module, ModuleCall.of(started("states"))))
-                .isInstanceOf(Change.Blocked.class);
+        assertThat(Rounds.diff(root, module, ModuleCall.of(started("states")))).isInstanceOf(Change.Blocked.class);
         Rounds.undo(root, round.undo());
         assertThat(out("systemctl is-enabled states; :")).isEqualTo("disabled");
         run(mask);
@@ -329,26 +304,19 @@ class SystemdIT {
     void what_systemctl_changes_beside_a_unit_comes_back_too() throws Exception {
         install("also", PROGRAM, "");
         install("friend", PROGRAM, "");
-        out(
-                """
-                echo 'Also=friend.service' >> "$1"
-                mkdir -p /opt/units
-                sed s/also/linked/ "$1" > /opt/units/linked.service
-                systemctl daemon-reload
-                systemctl -q enable also /opt/units/linked.service
-                systemctl -q disable friend
-                systemctl add-wants timers.target also
-                """,
-                unitPath("also"));
-        String links =
-                "find /etc/systemd/system /run/systemd/system -type l -printf '%p %l\n' | sort";
+        out("""
+            echo 'Also=friend.service' >> "$1"
+            mkdir -p /opt/units
+            sed s/also/linked/ "$1" > /opt/units/linked.service
+            systemctl daemon-reload
+            systemctl -q enable also /opt/units/linked.service
+            systemctl -q disable friend
+            systemctl add-wants timers.target also
+            """, unitPath("also"));
+        String links = "find /etc/systemd/system /run/systemd/system -type l -printf '%p %l\n' | sort";
         String before = out(links);
         for (String unit : List.of("also", "linked")) {
-            var round =
-                    Rounds.run(
-                            root,
-                            module,
-                            ModuleCall.of(file(unit, Optional.of(false), Optional.empty())));
+            var round = Rounds.run(root, module, ModuleCall.of(file(unit, Optional.of(false), Optional.empty())));
             assertThat(out(links)).doesNotContain("/" + unit + ".service");
             Rounds.undo(root, round.undo());
             assertThat(out(links)).isEqualTo(before);
@@ -370,49 +338,36 @@ class SystemdIT {
     @Test
     void what_systemd_would_refuse_is_said_before() throws Exception {
         install("own", PROGRAM, "");
-        assertThat(
-                        Rounds.diff(
-                                root,
-                                module,
-                                ModuleCall.of(file("own", Optional.empty(), Optional.of(true)))))
+        assertThat(Rounds.diff(root, module, ModuleCall.of(file("own", Optional.empty(), Optional.of(true)))))
                 .isInstanceOf(Change.Blocked.class);
-        out(
-                """
-                printf '[Socket]\\nListenStream=/run/own.sock\\n' > /etc/systemd/system/own.socket
-                systemctl daemon-reload
-                systemctl start own.socket own.service
-                """);
-        var more =
-                args(
-                        "own.socket",
-                        SystemdArguments.State.STARTED,
-                        Map.of("a.conf", "[Socket]\nBacklog=99\n"),
-                        List.of());
+        out("""
+            printf '[Socket]\\nListenStream=/run/own.sock\\n' > /etc/systemd/system/own.socket
+            systemctl daemon-reload
+            systemctl start own.socket own.service
+            """);
+        var more = args(
+                "own.socket", SystemdArguments.State.STARTED, Map.of("a.conf", "[Socket]\nBacklog=99\n"), List.of());
         assertThat(Rounds.diff(root, module, ModuleCall.of(more)))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class, b -> assertThat(b.why()).contains("own.service"));
     }
 
     @Test
-    void
-            a_program_that_crashes_at_the_start_fails_with_its_last_log_lines_and_the_old_one_comes_back()
-                    throws Exception {
+    void a_program_that_crashes_at_the_start_fails_with_its_last_log_lines_and_the_old_one_comes_back()
+            throws Exception {
         install("crash", PROGRAM, "Environment=WORD=good");
         run(started("crash"));
         out("rm /run/crash.word");
         ModuleCall<CopyArguments> bad =
-                content(
-                        program("crash"),
-                        "#!/bin/sh\necho 'the port is taken' >&2\nsleep 0.2\nexit 3\n");
+                content(program("crash"), "#!/bin/sh\necho 'the port is taken' >&2\nsleep 0.2\nexit 3\n");
         Undo old = Rounds.run(root, copy, bad).undo();
         ModuleCall<SystemdArguments> call = ModuleCall.of(started("crash"));
         UnitState before = Rounds.observe(root, module, call);
         var some = (Change.Some<UnitState>) module.diff(before, call);
         assertThat(words(some.acts())).containsExactly("INTERRUPT restart");
         Undo back = module.undo(before, call, some);
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> module.act(root, call, some.acts().getFirst()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> module.act(root, call, some.acts().getFirst()));
         assertThat(failure).isNotNull();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
         assertThat(failure.what()).isEqualTo("crash.service does not stay up");
@@ -426,10 +381,7 @@ class SystemdIT {
         for (Step step : ((Undo.Steps) back).then()) {
             Rounds.take(root, step);
         }
-        assertThat(
-                        out(
-                                "systemctl is-active crash; cat /run/crash.word; sed -n 2p \"$1\"",
-                                program("crash")))
+        assertThat(out("systemctl is-active crash; cat /run/crash.word; sed -n 2p \"$1\"", program("crash")))
                 .isEqualTo("active\ngood\n# program one");
         settled(started("crash"));
     }
@@ -440,14 +392,12 @@ class SystemdIT {
         out("chmod 644 \"$1\"", program("broken"));
         ModuleCall<SystemdArguments> call = ModuleCall.of(started("broken"));
         var some = (Change.Some<UnitState>) Rounds.diff(root, module, call);
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> module.act(root, call, some.acts().getFirst()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> module.act(root, call, some.acts().getFirst()));
         assertThat(failure).isNotNull();
         assertThat(failure.why()).contains("203");
         assertThat(failure.evidence()).anyMatch(l -> l.contains("Permission denied"));
-        assertThat(Rounds.diff(root, module, ModuleCall.of(started("nobody"))))
-                .isInstanceOf(Change.Blocked.class);
+        assertThat(Rounds.diff(root, module, ModuleCall.of(started("nobody")))).isInstanceOf(Change.Blocked.class);
     }
 
     @Test
@@ -456,10 +406,8 @@ class SystemdIT {
         ModuleCall<SystemdArguments> call = ModuleCall.of(started("again"));
         UnitState before = Rounds.observe(root, module, call);
         var some = (Change.Some<UnitState>) module.diff(before, call);
-        assertThat(
-                        catchThrowableOfType(
-                                Failure.class,
-                                () -> module.act(root, call, some.acts().getFirst())))
+        assertThat(catchThrowableOfType(
+                        Failure.class, () -> module.act(root, call, some.acts().getFirst())))
                 .isNotNull();
         out("rm \"$1\"", unitPath("again"));
         for (Step step : ((Undo.Steps) module.undo(before, call, some)).then()) {
@@ -475,9 +423,7 @@ class SystemdIT {
     @Test
     void a_unit_in_the_place_of_one_that_failed_and_was_removed_by_hand_is_read() throws Exception {
         install("renewed", "#!/bin/sh\nexit 3\n", "Restart=no");
-        out(
-                "systemctl start renewed; sleep 0.3; rm \"$1\"; systemctl daemon-reload",
-                unitPath("renewed"));
+        out("systemctl start renewed; sleep 0.3; rm \"$1\"; systemctl daemon-reload", unitPath("renewed"));
         install("renewed", PROGRAM, "");
         run(started("renewed"));
         assertThat(out("systemctl is-active renewed")).isEqualTo("active");
@@ -501,19 +447,16 @@ class SystemdIT {
     void what_requires_a_service_and_went_down_with_it_comes_back_too() throws Exception {
         install("base", PROGRAM, "");
         install("upper", PROGRAM, "");
-        out(
-                """
-                mkdir -p "$1.d"
-                printf '[Unit]\\nRequires=base.service\\nAfter=base.service\\n' > "$1.d/base.conf"
-                systemctl daemon-reload
-                """,
-                unitPath("upper"));
+        out("""
+            mkdir -p "$1.d"
+            printf '[Unit]\\nRequires=base.service\\nAfter=base.service\\n' > "$1.d/base.conf"
+            systemctl daemon-reload
+            """, unitPath("upper"));
         run(started("base"));
         run(started("upper"));
         var stopped = args("base", SystemdArguments.State.STOPPED, Map.of(), List.of());
         var round = Rounds.run(root, module, ModuleCall.of(stopped));
-        assertThat(words(round.acts()))
-                .containsExactly("INTERRUPT stop, and with it upper.service (Requires=)");
+        assertThat(words(round.acts())).containsExactly("INTERRUPT stop, and with it upper.service (Requires=)");
         assertThat(out("systemctl is-active upper; :")).isEqualTo("inactive");
         Rounds.undo(root, round.undo());
         assertThat(out("systemctl is-active base upper")).isEqualTo("active\nactive");
@@ -524,9 +467,8 @@ class SystemdIT {
         install("rights", PROGRAM, "");
         var call = ModuleCall.of(started("rights"));
         var start = (Change.Some<UnitState>) Rounds.diff(user, module, call);
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> module.act(user, call, start.acts().getFirst()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> module.act(user, call, start.acts().getFirst()));
         assertThat(failure).isNotNull();
         assertThat(failure.help()).contains("become: true");
         run(started("rights"));
@@ -549,11 +491,9 @@ class SystemdIT {
     }
 
     @Test
-    void a_file_in_place_of_the_packages_and_a_first_drop_in_of_a_template_are_read()
-            throws Exception {
+    void a_file_in_place_of_the_packages_and_a_first_drop_in_of_a_template_are_read() throws Exception {
         install("vendor", PROGRAM, "Environment=WORD=package");
-        out(
-                "mv /etc/systemd/system/vendor.service /usr/lib/systemd/system/; systemctl daemon-reload");
+        out("mv /etc/systemd/system/vendor.service /usr/lib/systemd/system/; systemctl daemon-reload");
         run(started("vendor"));
         put(unit("vendor", "Environment=WORD=own"), unitPath("vendor"));
         assertThat(run(started("vendor"))).containsExactly("INTERRUPT restart");
@@ -568,16 +508,13 @@ class SystemdIT {
         assertThat(out("cat /run/worker.word")).isEqualTo("all");
         settled(started("worker@a"));
         // One of the package's that is hidden by another of the same name is no news.
-        put(
-                "[Service]\nEnvironment=WORD=hidden\n",
-                "/usr/lib/systemd/system/worker@.service.d/word.conf");
+        put("[Service]\nEnvironment=WORD=hidden\n", "/usr/lib/systemd/system/worker@.service.d/word.conf");
         settled(started("worker@a"));
     }
 
     @Test
     void a_timer_runs_its_service_as_it_is_on_disk() throws Exception {
-        String service =
-                "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo %s > /run/tick.word'\n";
+        String service = "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo %s > /run/tick.word'\n";
         put(service.formatted("one"), unitPath("tick"));
         put("[Timer]\nOnCalendar=hourly\n", "/etc/systemd/system/tick.timer");
         run(started("tick.timer"));
@@ -609,39 +546,34 @@ class SystemdIT {
         assertThat(out("systemctl is-enabled paired.socket")).isEqualTo("enabled");
         settled(paired);
 
-        put(
-                """
-                #!/bin/sh
-                ### BEGIN INIT INFO
-                # Provides: oldie
-                # Required-Start:
-                # Required-Stop:
-                # Default-Start: 2 3 4 5
-                # Default-Stop: 0 1 6
-                ### END INIT INFO
-                """,
-                "/etc/init.d/oldie");
+        put("""
+            #!/bin/sh
+            ### BEGIN INIT INFO
+            # Provides: oldie
+            # Required-Start:
+            # Required-Stop:
+            # Default-Start: 2 3 4 5
+            # Default-Stop: 0 1 6
+            ### END INIT INFO
+            """, "/etc/init.d/oldie");
         out("chmod 755 /etc/init.d/oldie");
         var oldie = file("oldie", Optional.of(true), Optional.empty());
         assertThat(run(oldie)).contains("CHANGE enable");
         assertThat(out("ls /etc/rc3.d | grep -c oldie")).isEqualTo("1");
         settled(oldie);
-        assertThat(run(file("oldie", Optional.of(false), Optional.empty())))
-                .containsExactly("CHANGE disable");
+        assertThat(run(file("oldie", Optional.of(false), Optional.empty()))).containsExactly("CHANGE disable");
     }
 
     @Test
     void a_unit_that_a_generator_makes_of_a_file_follows_that_file() throws Exception {
-        put(
-                """
-                #!/bin/sh
-                # As podman's does it.
-                for f in /etc/containers/systemd/*.container; do
-                  n=${f##*/}; n=${n%.container}
-                  printf '[Unit]\\nSourcePath=%s\\n[Service]\\nExecStart=/bin/sleep %s\\n' "$f" "$(cat "$f")" > "$1/$n.service"
-                done
-                """,
-                "/etc/systemd/system-generators/boxes");
+        put("""
+            #!/bin/sh
+            # As podman's does it.
+            for f in /etc/containers/systemd/*.container; do
+              n=${f##*/}; n=${n%.container}
+              printf '[Unit]\\nSourcePath=%s\\n[Service]\\nExecStart=/bin/sleep %s\\n' "$f" "$(cat "$f")" > "$1/$n.service"
+            done
+            """, "/etc/systemd/system-generators/boxes");
         out("chmod 755 /etc/systemd/system-generators/boxes");
         put("1001\n", "/etc/containers/systemd/box.container");
         assertThat(run(started("box"))).containsExactly("CHANGE start");
@@ -657,15 +589,10 @@ class SystemdIT {
     void a_folder_or_a_pattern_of_own_files_counts_as_all_of_them() throws Exception {
         install("folder", PROGRAM, "EnvironmentFile=-/etc/folder*.env");
         put("a\n", "/etc/folder.d/a.conf");
-        var args =
-                args(
-                        "folder",
-                        SystemdArguments.State.STARTED,
-                        Map.of(),
-                        List.of("/etc/folder.d", "/etc/folder/*.conf"));
+        var args = args(
+                "folder", SystemdArguments.State.STARTED, Map.of(), List.of("/etc/folder.d", "/etc/folder/*.conf"));
         run(args);
-        for (String path :
-                List.of("/etc/folder.d/b.conf", "/etc/folder/c.conf", "/etc/folder1.env")) {
+        for (String path : List.of("/etc/folder.d/b.conf", "/etc/folder/c.conf", "/etc/folder1.env")) {
             put("A=b\n", path);
             assertThat(run(args)).as(path).containsExactly("INTERRUPT restart");
             settled(args);
@@ -678,22 +605,19 @@ class SystemdIT {
     @Test
     void a_service_that_ends_again_and_again_is_not_started() throws Exception {
         install("flap", "#!/bin/sh\nsleep 0.2\nexit 3\n", "RestartSec=10ms\nRestart=always");
-        out(
-                """
-                sed -i 's/^.Unit.$/&\\nStartLimitIntervalSec=0/' "$1"
-                systemctl daemon-reload
-                systemctl start flap
-                while [ "$(systemctl show --value -p NRestarts flap)" -lt 3 ]; do sleep 0.1; done
-                """,
-                unitPath("flap"));
+        out("""
+            sed -i 's/^.Unit.$/&\\nStartLimitIntervalSec=0/' "$1"
+            systemctl daemon-reload
+            systemctl start flap
+            while [ "$(systemctl show --value -p NRestarts flap)" -lt 3 ]; do sleep 0.1; done
+            """, unitPath("flap"));
         for (int i = 0; i < 5; i++) {
             assertThat(Rounds.diff(root, module, ModuleCall.of(started("flap"))))
                     .isInstanceOfSatisfying(
                             Change.Blocked.class,
-                            b ->
-                                    assertThat(b.why())
-                                            .startsWith("flap.service does not stay up")
-                                            .endsWith("its main process exited with status 3"));
+                            b -> assertThat(b.why())
+                                    .startsWith("flap.service does not stay up")
+                                    .endsWith("its main process exited with status 3"));
         }
         out("systemctl stop flap");
     }
@@ -722,51 +646,38 @@ class SystemdIT {
                 "[Unit]\nWants=many-main.service\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n",
                 unitPath("many"));
         install("many-main", "#!/bin/sh\nexit 3\n", "Type=forking\nRestart=no");
-        put(
-                "[Unit]\nPartOf=many.service\nBefore=many.service\n",
-                unitPath("many-main") + ".d/part.conf");
+        put("[Unit]\nPartOf=many.service\nBefore=many.service\n", unitPath("many-main") + ".d/part.conf");
         out("systemctl daemon-reload");
         ModuleCall<SystemdArguments> call = ModuleCall.of(started("many"));
         var start = (Change.Some<UnitState>) Rounds.diff(root, module, call);
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> module.act(root, call, start.acts().getFirst()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> module.act(root, call, start.acts().getFirst()));
         assertThat(failure).isNotNull();
-        assertThat(failure.what())
-                .isEqualTo("many-main.service failed when many.service was started");
+        assertThat(failure.what()).isEqualTo("many-main.service failed when many.service was started");
     }
 
     @Test
     void a_condition_that_is_not_met_is_named() throws Exception {
         install("needs", PROGRAM, "");
-        out(
-                "sed -i 's/^.Unit.$/&\\nConditionPathExists=\\/etc\\/needed/' \"$1\"",
-                unitPath("needs"));
+        out("sed -i 's/^.Unit.$/&\\nConditionPathExists=\\/etc\\/needed/' \"$1\"", unitPath("needs"));
         ModuleCall<SystemdArguments> call = ModuleCall.of(started("needs"));
         var start = (Change.Some<UnitState>) Rounds.diff(root, module, call);
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> module.act(root, call, start.acts().getFirst()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> module.act(root, call, start.acts().getFirst()));
         assertThat(failure).isNotNull();
-        assertThat(failure.why())
-                .isEqualTo("ConditionPathExists=/etc/needed in the unit is not met");
+        assertThat(failure.why()).isEqualTo("ConditionPathExists=/etc/needed in the unit is not met");
         put("", "/etc/needed");
         run(started("needs"));
     }
 
     /** A service that needs another one, which takes a while to start. */
     private static void behind(String name, String needed) throws Exception {
-        install(
-                needed,
-                PROGRAM,
-                "ExecStartPre=/bin/sleep 4\nExecStartPre=/usr/bin/test ! -e /run/bad");
+        install(needed, PROGRAM, "ExecStartPre=/bin/sleep 4\nExecStartPre=/usr/bin/test ! -e /run/bad");
         install(name, PROGRAM, "");
-        out(
-                """
-                mkdir -p "$1.d"
-                printf '[Unit]\\nRequires=%s\\nAfter=%s\\n' "$2" "$2" > "$1.d/needs.conf"
-                """,
-                unitPath(name), needed + ".service");
+        out("""
+            mkdir -p "$1.d"
+            printf '[Unit]\\nRequires=%s\\nAfter=%s\\n' "$2" "$2" > "$1.d/needs.conf"
+            """, unitPath(name), needed + ".service");
     }
 
     @Test
@@ -782,9 +693,8 @@ class SystemdIT {
         put("", "/run/bad");
         ModuleCall<SystemdArguments> call = ModuleCall.of(started("roof"));
         var start = (Change.Some<UnitState>) Rounds.diff(root, module, call);
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> module.act(root, call, start.acts().getFirst()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> module.act(root, call, start.acts().getFirst()));
         out("rm /run/bad; systemctl stop wall roof");
         assertThat(failure).isNotNull();
         assertThat(failure.getMessage()).contains("roof.service", "wall.service");
@@ -794,16 +704,15 @@ class SystemdIT {
     @Tag("slow")
     void a_restart_may_take_as_long_as_systemd_lets_the_unit() throws Exception {
         install("slow", PROGRAM, "TimeoutStopSec=60\nTimeoutStartSec=60");
-        var args =
-                new SystemdArguments(
-                        Optional.of("slow"),
-                        Optional.of(SystemdArguments.State.STARTED),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Map.of(),
-                        List.of(),
-                        true,
-                        Optional.empty());
+        var args = new SystemdArguments(
+                Optional.of("slow"),
+                Optional.of(SystemdArguments.State.STARTED),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                true,
+                Optional.empty());
         run(args);
         put(unit("slow", "ExecStartPre=/bin/sleep 48\nExecStop=/bin/sleep 48"), unitPath("slow"));
         out("systemctl daemon-reload");
@@ -826,11 +735,7 @@ class SystemdIT {
 
         assertThat(out("systemctl show --value -p MainPID forced")).isNotIn(pid, "0");
         settled(started("forced"));
-        assertThat(
-                        Rounds.diff(
-                                root,
-                                module,
-                                ModuleCall.of(inState("forced", SystemdArguments.State.RELOADED))))
+        assertThat(Rounds.diff(root, module, ModuleCall.of(inState("forced", SystemdArguments.State.RELOADED))))
                 .isInstanceOf(Change.Blocked.class);
     }
 

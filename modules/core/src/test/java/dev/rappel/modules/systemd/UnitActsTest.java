@@ -27,24 +27,14 @@ final class UnitActsTest {
     private final SystemdModule module = new SystemdModule(SystemdSpec.SYSTEMD);
 
     private static UnitState unit(String active, String file, boolean differs) {
-        Map<String, String> properties =
-                Map.of("LoadState", "loaded", "ActiveState", active, "UnitFileState", file);
-        return new UnitState(
-                "app.service", properties, differs, false, List.of("/opt/app"), Map.of(), false);
+        Map<String, String> properties = Map.of("LoadState", "loaded", "ActiveState", active, "UnitFileState", file);
+        return new UnitState("app.service", properties, differs, false, List.of("/opt/app"), Map.of(), false);
     }
 
     private static ModuleCall<SystemdArguments> call(
             SystemdArguments.State state, Optional<Boolean> enabled, Optional<Boolean> masked) {
-        return ModuleCall.of(
-                new SystemdArguments(
-                        Optional.of("app"),
-                        Optional.of(state),
-                        enabled,
-                        masked,
-                        Map.of(),
-                        List.of(),
-                        true,
-                        Optional.empty()));
+        return ModuleCall.of(new SystemdArguments(
+                Optional.of("app"), Optional.of(state), enabled, masked, Map.of(), List.of(), true, Optional.empty()));
     }
 
     private static final ModuleCall<SystemdArguments> RUNS =
@@ -62,11 +52,9 @@ final class UnitActsTest {
 
     @Test
     void a_plan_says_it_in_the_words_of_systemctl() {
-        assertThat(words(change(unit("inactive", "masked", false), RUNS)))
-                .containsExactly("unmask", "enable", "start");
+        assertThat(words(change(unit("inactive", "masked", false), RUNS))).containsExactly("unmask", "enable", "start");
         assertThat(words(change(unit("active", "enabled", true), RUNS))).containsExactly("restart");
-        assertThat(words(change(unit("active", "enabled", false), RESTS)))
-                .containsExactly("disable", "stop", "mask");
+        assertThat(words(change(unit("active", "enabled", false), RESTS))).containsExactly("disable", "stop", "mask");
     }
 
     @Test
@@ -79,17 +67,14 @@ final class UnitActsTest {
     void the_result_of_a_stop_is_known_in_a_plan() {
         Change.Some<UnitState> stop = change(unit("active", "enabled", false), RESTS);
         assertThat(stop.unknown()).isEmpty();
-        assertThat(module.result(stop.promised(), RESTS).fields())
-                .containsEntry("sub_state", new Value.Text("dead"));
+        assertThat(module.result(stop.promised(), RESTS).fields()).containsEntry("sub_state", new Value.Text("dead"));
     }
 
     @Test
     void the_way_back_goes_from_the_last_to_the_first() {
         UnitState before = unit("active", "enabled", false);
         Undo.Steps back = (Undo.Steps) module.undo(before, RESTS, change(before, RESTS));
-        assertThat(back.steps())
-                .extracting(UnitActsTest::lastWord)
-                .containsExactly("mask", "disable");
+        assertThat(back.steps()).extracting(UnitActsTest::lastWord).containsExactly("mask", "disable");
         assertThat(back.then())
                 .singleElement()
                 .extracting(s -> ((Step.Run) s).script().text())
@@ -108,10 +93,8 @@ final class UnitActsTest {
         Act stop = change(unit("active", "disabled", false), RESTS).acts().getFirst();
         Act start = change(unit("inactive", "enabled", false), RUNS).acts().getFirst();
 
-        assertThat(restart.effects(Disruption.class))
-                .containsExactly(new Disruption(app, Disruption.Extent.TEMPORARY));
-        assertThat(stop.effects(Disruption.class))
-                .containsExactly(new Disruption(app, Disruption.Extent.LASTING));
+        assertThat(restart.effects(Disruption.class)).containsExactly(new Disruption(app, Disruption.Extent.TEMPORARY));
+        assertThat(stop.effects(Disruption.class)).containsExactly(new Disruption(app, Disruption.Extent.LASTING));
         assertThat(start.effects(ServiceStart.class)).containsExactly(new ServiceStart(app));
         assertThat(start.disrupts()).isFalse();
     }
@@ -119,9 +102,7 @@ final class UnitActsTest {
     @Test
     void a_program_is_another_one_once_a_link_on_the_way_to_it_leads_elsewhere() {
         UnitState runs = unit("active", "enabled", false);
-        Act link =
-                Act.quiet(Act.Kind.CHANGE, "/opt", "")
-                        .having(List.of(new PlannedLink("/opt", "/b")));
+        Act link = Act.quiet(Act.Kind.CHANGE, "/opt", "").having(List.of(new PlannedLink("/opt", "/b")));
         Act rights = Act.quiet(Act.Kind.CHANGE, "/opt", "0755 → 0700");
         assertThat(module.predict(runs, RUNS, List.of(link)).differs()).isTrue();
         assertThat(module.predict(runs, RUNS, List.of(rights)).differs()).isFalse();
@@ -150,8 +131,7 @@ final class UnitActsTest {
         assertThat(words(change(starts, RUNS))).containsExactly("restart");
         assertThat(words(change(starts.differs(false), RUNS))).containsExactly("start");
         // No process has read them yet, and a backup that is being made is not broken off.
-        assertThat(words(change(starts.with("SubState", "auto-restart"), RUNS)))
-                .containsExactly("start");
+        assertThat(words(change(starts.with("SubState", "auto-restart"), RUNS))).containsExactly("start");
         assertThat(words(change(starts.with("Type", "oneshot"), RUNS))).containsExactly("start");
     }
 
@@ -159,26 +139,28 @@ final class UnitActsTest {
     void a_service_that_a_socket_starts_may_end_when_it_is_idle() {
         ModuleCall<SystemdArguments> done =
                 RUNS.done(new ResultBuilder().put("started", true).fields());
-        UnitState runs =
-                unit("active", "enabled", false)
-                        .with("TriggeredBy", "app.socket")
-                        .with("Result", "success")
-                        .with("MainPID", "812");
+        UnitState runs = unit("active", "enabled", false)
+                .with("TriggeredBy", "app.socket")
+                .with("Result", "success")
+                .with("MainPID", "812");
         UnitState idle = runs.with("ActiveState", "inactive").with("MainPID", "0");
         assertThat(module.diff(idle, done)).isEqualTo(new Change.None<UnitState>());
-        assertThat(module.process(idle, done)).isEqualTo(module.process(runs, done)).isPresent();
+        assertThat(module.process(idle, done))
+                .isEqualTo(module.process(runs, done))
+                .isPresent();
         UnitState failed = idle.with("ActiveState", "failed").with("Result", "exit-code");
         assertThat(module.diff(failed, done)).isInstanceOf(Change.Blocked.class);
         assertThat(module.process(failed, done)).isEmpty();
-        assertThat(module.process(runs.with("NRestarts", "1"), done))
-                .isNotEqualTo(module.process(runs, done));
+        assertThat(module.process(runs.with("NRestarts", "1"), done)).isNotEqualTo(module.process(runs, done));
     }
 
     @Test
     void a_socket_that_starts_a_stopped_service_again_is_named() {
         UnitState runs = unit("active", "disabled", false).with("TriggeredBy", "app.socket");
         assertThat(words(change(runs, RESTS))).contains("stop");
-        assertThat(module.diff(runs, RESTS.done(new ResultBuilder().put("stopped", true).fields())))
+        assertThat(module.diff(
+                        runs,
+                        RESTS.done(new ResultBuilder().put("stopped", true).fields())))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
                         blocked -> assertThat(blocked.why()).startsWith("app.socket has started"));
@@ -187,18 +169,16 @@ final class UnitActsTest {
     @Test
     void what_has_ended_right_after_its_start_is_not_started_once_more() {
         UnitState ended =
-                unit("failed", "enabled", false)
-                        .with("ExecMainCode", "2")
-                        .with("ExecMainStatus", "9");
+                unit("failed", "enabled", false).with("ExecMainCode", "2").with("ExecMainStatus", "9");
         assertThat(words(change(ended, RUNS))).containsExactly("start");
-        assertThat(module.diff(ended, RUNS.done(new ResultBuilder().put("started", true).fields())))
+        assertThat(module.diff(
+                        ended,
+                        RUNS.done(new ResultBuilder().put("started", true).fields())))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        blocked ->
-                                assertThat(blocked.why())
-                                        .isEqualTo(
-                                                "app.service has exited since it was started: signal 9"
-                                                        + " killed its main process"));
+                        blocked -> assertThat(blocked.why())
+                                .isEqualTo("app.service has exited since it was started: signal 9"
+                                        + " killed its main process"));
     }
 
     private static ModuleCall<SystemdArguments> call(String yaml) {
@@ -223,12 +203,10 @@ final class UnitActsTest {
     void a_reload_is_blocked_without_exec_reload_unless_an_earlier_task_changes_the_unit() {
         ModuleCall<SystemdArguments> reloaded = call("{name: app, state: reloaded}");
         UnitState cannot = unit("active", "enabled", false).with("CanReload", "no");
-        Act dropIn =
-                Act.quiet(Act.Kind.CREATE, "/etc/systemd/system/app.service.d/reload.conf", "new");
+        Act dropIn = Act.quiet(Act.Kind.CREATE, "/etc/systemd/system/app.service.d/reload.conf", "new");
 
         assertThat(module.diff(cannot, reloaded)).isInstanceOf(Change.Blocked.class);
-        Change.Some<UnitState> change =
-                change(module.predict(cannot, reloaded, List.of(dropIn)), reloaded);
+        Change.Some<UnitState> change = change(module.predict(cannot, reloaded, List.of(dropIn)), reloaded);
         assertThat(words(change)).containsExactly("daemon-reload", "reload");
         assertThat(change.acts().getLast().effects(Disruption.class)).hasSize(1);
     }
@@ -236,9 +214,8 @@ final class UnitActsTest {
     @Test
     void a_stop_by_another_module_is_predicted_under_any_name_of_the_unit() {
         UnitState alias = unit("active", "enabled", false).with("Id", "real.service");
-        Act stop =
-                Act.quiet(Act.Kind.INTERRUPT, "real.service", "")
-                        .declaring(List.of(new PlannedUnitState("real.service", false)));
+        Act stop = Act.quiet(Act.Kind.INTERRUPT, "real.service", "")
+                .declaring(List.of(new PlannedUnitState("real.service", false)));
 
         assertThat(words(change(module.predict(alias, RUNS, List.of(stop)), RUNS)))
                 .containsExactly("start");
@@ -247,7 +224,6 @@ final class UnitActsTest {
     @Test
     void only_daemon_reload_goes_without_a_name() {
         assertThat(call("{daemon_reload: true}").args().name()).isEmpty();
-        assertThatThrownBy(() -> call("{state: started}"))
-                .hasStackTraceContaining("`name` is required");
+        assertThatThrownBy(() -> call("{state: started}")).hasStackTraceContaining("`name` is required");
     }
 }

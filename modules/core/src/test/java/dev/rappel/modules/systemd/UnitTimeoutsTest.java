@@ -24,19 +24,15 @@ class UnitTimeoutsTest {
 
     @Test
     void a_restart_may_take_as_long_as_the_units_stop_and_start_together() {
-        Map<String, String> said =
-                Map.of("TimeoutStopUSec", "1min 30s", "TimeoutStartUSec", "2min 1.500000s");
+        Map<String, String> said = Map.of("TimeoutStopUSec", "1min 30s", "TimeoutStartUSec", "2min 1.500000s");
         assertThat(UnitTimeouts.of(said)).isEqualTo(Duration.ofMillis(211_500));
-        assertThat(UnitTimeouts.of(Map.of("TimeoutUSec", "5min")))
-                .isEqualTo(Duration.ofMinutes(10));
+        assertThat(UnitTimeouts.of(Map.of("TimeoutUSec", "5min"))).isEqualTo(Duration.ofMinutes(10));
         assertThat(UnitTimeouts.of(Map.of())).isEqualTo(Duration.ofMinutes(3));
     }
 
     @Test
     void infinity_is_long_and_not_the_default() {
-        assertThat(
-                        UnitTimeouts.of(
-                                Map.of("TimeoutStopUSec", "90s", "TimeoutStartUSec", "infinity")))
+        assertThat(UnitTimeouts.of(Map.of("TimeoutStopUSec", "90s", "TimeoutStartUSec", "infinity")))
                 .isEqualTo(UnitTimeouts.LONG);
     }
 
@@ -44,18 +40,11 @@ class UnitTimeoutsTest {
     void what_systemd_gives_more_time_gets_it_here_too_unless_the_task_says_otherwise() {
         Map<String, String> starts = Map.of("ActiveState", "activating");
         Duration used = Duration.ofMinutes(4);
-        assertThat(UnitWatch.deadline(within(Optional.empty()), starts, used))
-                .isEqualTo(UnitTimeouts.LONG);
-        assertThat(
-                        UnitWatch.deadline(
-                                within(Optional.empty()), Map.of("ActiveState", "inactive"), used))
+        assertThat(UnitWatch.deadline(within(Optional.empty()), starts, used)).isEqualTo(UnitTimeouts.LONG);
+        assertThat(UnitWatch.deadline(within(Optional.empty()), Map.of("ActiveState", "inactive"), used))
                 .isEqualTo(Duration.ofMinutes(3));
         // It waits for another unit.
-        assertThat(
-                        UnitWatch.deadline(
-                                within(Optional.empty()),
-                                Map.of("ActiveState", "inactive", "Job", "205"),
-                                used))
+        assertThat(UnitWatch.deadline(within(Optional.empty()), Map.of("ActiveState", "inactive", "Job", "205"), used))
                 .isEqualTo(UnitTimeouts.LONG);
         assertThat(UnitWatch.deadline(within(Optional.of(Duration.ofMinutes(1))), starts, used))
                 .isEqualTo(Duration.ofMinutes(1));

@@ -13,9 +13,9 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.file.path.PlannedLink;
 import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
-import dev.rappel.modules.file.path.PlannedLink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,48 +33,44 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts for a unit's files, with a {@code systemctl} that only takes notes. */
 class UnitsHereTest {
-    private static final String SYSTEMCTL =
-            """
-            systemctl() {
-              [ "$1" = show ] || echo "$*" >> HERE/asked
-              case $1 in
-              show) cat HERE/show ;;
-              stop)
-                grep -q ActiveState=inactive HERE/show || return 0
-                echo "Unit $3 not loaded." >&2
-                return 5 ;;
-              esac
-            }
-            """;
+    private static final String SYSTEMCTL = """
+        systemctl() {
+          [ "$1" = show ] || echo "$*" >> HERE/asked
+          case $1 in
+          show) cat HERE/show ;;
+          stop)
+            grep -q ActiveState=inactive HERE/show || return 0
+            echo "Unit $3 not loaded." >&2
+            return 5 ;;
+          esac
+        }
+        """;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final SystemdModule systemd = new SystemdModule(SystemdSpec.SYSTEMD);
     private String first = "";
 
     /** This machine, but for systemd. */
-    private final LocalHost host =
-            new LocalHost() {
-                @Override
-                public ScriptResult run(Script script) throws InterruptedException {
-                    return super.run(
-                            new Script(
-                                    SYSTEMCTL.replace("HERE", folder.toString())
-                                            + first
-                                            + script.text()
-                                                    .replace(
-                                                            "/etc/systemd/system",
-                                                            folder.toString())
-                                                    .replace(
-                                                            "/run/rappel",
-                                                            folder.resolve("run").toString())
-                                                    .replace(
-                                                            "/var/lib/rappel",
-                                                            folder.resolve("notes").toString()),
-                                    script.parameters(),
-                                    script.environment(),
-                                    script.deadline()));
-                }
-            };
+    private final LocalHost host = new LocalHost() {
+        @Override
+        public ScriptResult run(Script script) throws InterruptedException {
+            return super.run(new Script(
+                    SYSTEMCTL.replace("HERE", folder.toString())
+                            + first
+                            + script.text()
+                                    .replace("/etc/systemd/system", folder.toString())
+                                    .replace(
+                                            "/run/rappel", folder.resolve("run").toString())
+                                    .replace(
+                                            "/var/lib/rappel",
+                                            folder.resolve("notes").toString()),
+                    script.parameters(),
+                    script.environment(),
+                    script.deadline()));
+        }
+    };
 
     @BeforeEach
     void nothing_was_asked() throws IOException {
@@ -82,19 +78,16 @@ class UnitsHereTest {
     }
 
     private static ModuleCall<SystemdArguments> call(
-            Optional<SystemdArguments.State> state,
-            Optional<Boolean> enabled,
-            Map<String, String> dropIns) {
-        return ModuleCall.of(
-                new SystemdArguments(
-                        Optional.of("app.service"),
-                        state,
-                        enabled,
-                        Optional.empty(),
-                        dropIns,
-                        List.of(),
-                        true,
-                        Optional.empty()));
+            Optional<SystemdArguments.State> state, Optional<Boolean> enabled, Map<String, String> dropIns) {
+        return ModuleCall.of(new SystemdArguments(
+                Optional.of("app.service"),
+                state,
+                enabled,
+                Optional.empty(),
+                dropIns,
+                List.of(),
+                true,
+                Optional.empty()));
     }
 
     private static UnitState unit(Map<String, String> properties, Map<String, String> dropIns) {
@@ -106,13 +99,12 @@ class UnitsHereTest {
     }
 
     private ScriptResult dropIn(String text) throws Exception {
-        return host.run(
-                Script.of(
-                        UnitScripts.DROP_IN,
-                        Duration.ofSeconds(20),
-                        new Value.Text("app.service"),
-                        new Value.Text("10-a.conf"),
-                        new Value.Text(text)));
+        return host.run(Script.of(
+                UnitScripts.DROP_IN,
+                Duration.ofSeconds(20),
+                new Value.Text("app.service"),
+                new Value.Text("10-a.conf"),
+                new Value.Text(text)));
     }
 
     @Test
@@ -155,24 +147,20 @@ class UnitsHereTest {
         Files.writeString(folder.resolve("show"), "LoadState=not-found\nActiveState=active\n");
         Rounds.undo(host, back);
         assertThat(folder.resolve("asked"))
-                .hasContent(
-                        "daemon-reload\ndaemon-reload\nstop -- app.service\nreset-failed -- app.service");
+                .hasContent("daemon-reload\ndaemon-reload\nstop -- app.service\nreset-failed -- app.service");
     }
 
     @Test
     void one_that_was_starting_is_not_left_stopped() throws Exception {
-        Map<String, String> before =
-                Map.of("LoadState", "loaded", "ActiveState", "activating", "InvocationID", "5a");
+        Map<String, String> before = Map.of("LoadState", "loaded", "ActiveState", "activating", "InvocationID", "5a");
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         UnitState unit = unit(before, Map.of());
         Undo back = systemd.undo(unit, start, change(unit, start));
-        Files.writeString(
-                folder.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5a\n");
+        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5a\n");
         Rounds.undo(host, back);
         assertThat(folder.resolve("asked")).hasContent("daemon-reload");
-        Files.writeString(
-                folder.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5b\n");
+        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5b\n");
         Rounds.undo(host, back);
         assertThat(folder.resolve("asked"))
                 .hasContent(
@@ -181,19 +169,16 @@ class UnitsHereTest {
 
     @Test
     void a_backup_that_was_being_made_is_not_made_again() throws Exception {
-        UnitState unit =
-                unit(
-                        Map.of(
-                                "LoadState", "loaded",
-                                "ActiveState", "activating",
-                                "Type", "oneshot",
-                                "InvocationID", "5a"),
-                        Map.of());
+        UnitState unit = unit(
+                Map.of(
+                        "LoadState", "loaded",
+                        "ActiveState", "activating",
+                        "Type", "oneshot",
+                        "InvocationID", "5a"),
+                Map.of());
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
-        Files.writeString(
-                folder.resolve("show"),
-                "LoadState=loaded\nActiveState=inactive\nInvocationID=5a\n");
+        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=inactive\nInvocationID=5a\n");
         Rounds.undo(host, systemd.undo(unit, start, change(unit, start)));
         assertThat(folder.resolve("asked")).hasContent("daemon-reload");
     }
@@ -201,28 +186,21 @@ class UnitsHereTest {
     @Test
     void one_that_systemd_is_still_trying_may_be_started_once_more() throws Exception {
         Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=activating\n");
-        ScriptResult reply =
-                host.run(
-                        Script.of(
+        ScriptResult reply = host.run(Script.of(
+                UnitScripts.ENQUEUE_JOB,
+                Duration.ofSeconds(20),
+                new Value.Text("app.service"),
+                new Value.Text("start")));
+        assertThat(reply.ok()).isTrue();
+        assertThat(folder.resolve("asked")).hasContent("reset-failed -- app.service\n--no-block start -- app.service");
+        nothing_was_asked();
+        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=activating\nSubState=auto-restart\n");
+        assertThat(host.run(Script.of(
                                 UnitScripts.ENQUEUE_JOB,
                                 Duration.ofSeconds(20),
                                 new Value.Text("app.service"),
-                                new Value.Text("start")));
-        assertThat(reply.ok()).isTrue();
-        assertThat(folder.resolve("asked"))
-                .hasContent("reset-failed -- app.service\n--no-block start -- app.service");
-        nothing_was_asked();
-        Files.writeString(
-                folder.resolve("show"),
-                "LoadState=loaded\nActiveState=activating\nSubState=auto-restart\n");
-        assertThat(
-                        host.run(
-                                        Script.of(
-                                                UnitScripts.ENQUEUE_JOB,
-                                                Duration.ofSeconds(20),
-                                                new Value.Text("app.service"),
-                                                new Value.Text("start")))
-                                .ok())
+                                new Value.Text("start")))
+                        .ok())
                 .isTrue();
         assertThat(folder.resolve("asked"))
                 .hasContent("reset-failed -- app.service\n--no-block restart -- app.service");
@@ -233,19 +211,16 @@ class UnitsHereTest {
         Path wants = Files.createDirectory(folder.resolve("multi-user.target.wants"));
         Path linked = Files.createSymbolicLink(folder.resolve("app.service"), Path.of("/opt/app"));
         Path friend = Files.createSymbolicLink(wants.resolve("friend"), Path.of("/opt/friend"));
-        ModuleCall<SystemdArguments> disabled =
-                call(Optional.empty(), Optional.of(false), Map.of());
+        ModuleCall<SystemdArguments> disabled = call(Optional.empty(), Optional.of(false), Map.of());
         UnitState unit = unit(Map.of("LoadState", "loaded", "UnitFileState", "enabled"), Map.of());
         var change = change(unit, disabled);
-        first =
-                """
-                systemctl() {
-                  [ "$2" = disable ] || return 0
-                  rm HERE/app.service HERE/multi-user.target.wants/friend
-                  ln -s /opt/more HERE/more
-                }
-                """
-                        .replace("HERE", folder.toString());
+        first = """
+            systemctl() {
+              [ "$2" = disable ] || return 0
+              rm HERE/app.service HERE/multi-user.target.wants/friend
+              ln -s /opt/more HERE/more
+            }
+            """.replace("HERE", folder.toString());
         systemd.act(host, disabled, change.acts().getFirst());
         Path later = Files.createSymbolicLink(folder.resolve("later"), Path.of("/opt/later"));
         var undo = (Undo.Steps) systemd.undo(unit, disabled, change);
@@ -262,18 +237,19 @@ class UnitsHereTest {
 
     @Test
     void only_what_starts_or_stops_something_may_change_more_than_it_says() {
-        UnitState down =
-                unit(
-                        Map.of(
-                                "LoadState", "loaded",
-                                "ActiveState", "inactive",
-                                "UnitFileState", "disabled"),
-                        Map.of());
+        UnitState down = unit(
+                Map.of(
+                        "LoadState", "loaded",
+                        "ActiveState", "inactive",
+                        "UnitFileState", "disabled"),
+                Map.of());
         ModuleCall<SystemdArguments> enabled = call(Optional.empty(), Optional.of(true), Map.of());
         ModuleCall<SystemdArguments> started =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.of(true), Map.of());
-        assertThat(systemd.changesAnything(enabled, change(down, enabled).acts())).isFalse();
-        assertThat(systemd.changesAnything(started, change(down, started).acts())).isTrue();
+        assertThat(systemd.changesAnything(enabled, change(down, enabled).acts()))
+                .isFalse();
+        assertThat(systemd.changesAnything(started, change(down, started).acts()))
+                .isTrue();
     }
 
     @Test
@@ -283,12 +259,8 @@ class UnitsHereTest {
         Files.writeString(real.resolve("app.service"), "[Service]\n");
         Files.writeString(real.resolve("site"), "port 1\n");
         Files.createSymbolicLink(folder.resolve("app/current"), Path.of("5"));
-        Path unit =
-                Files.createSymbolicLink(
-                        units.resolve("app.service"), Path.of("../../app/current/app.service"));
-        Path site =
-                Files.createSymbolicLink(
-                        folder.resolve("site"), folder.resolve("app/current/site"));
+        Path unit = Files.createSymbolicLink(units.resolve("app.service"), Path.of("../../app/current/app.service"));
+        Path site = Files.createSymbolicLink(folder.resolve("site"), folder.resolve("app/current/site"));
         Files.writeString(
                 folder.resolve("show"),
                 "LoadState=loaded\nActiveState=active\nActiveEnterTimestampMonotonic=9000000000000000\nFragmentPath="
@@ -299,13 +271,8 @@ class UnitsHereTest {
         assertThat(seen.differs()).isFalse();
         assertThat(after(seen, call, real.resolve("site")).differs()).isTrue();
         assertThat(after(seen, call, real.resolve("other")).differs()).isFalse();
-        assertThat(
-                        after(
-                                        seen,
-                                        call,
-                                        folder.resolve("app/current"),
-                                        new PlannedLink("current", "6"))
-                                .differs())
+        assertThat(after(seen, call, folder.resolve("app/current"), new PlannedLink("current", "6"))
+                        .differs())
                 .isTrue();
         assertThat(after(seen, call, real.resolve("app.service")).get("NeedDaemonReload"))
                 .isEqualTo("yes");
@@ -324,8 +291,7 @@ class UnitsHereTest {
         Process service = new ProcessBuilder("sleep", "100").start();
         try {
             Files.writeString(
-                    folder.resolve("show"),
-                    "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
+                    folder.resolve("show"), "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
             ModuleCall<SystemdArguments> call = reading(current.resolve("bin/app"));
             assertThat(Rounds.observe(host, systemd, call).differs()).isFalse();
             TimeUnit.MILLISECONDS.sleep(100);
@@ -340,82 +306,65 @@ class UnitsHereTest {
     /** As with the coreutils of Ubuntu 25.10, which has no fractions of a second in %.9Z. */
     @Test
     void a_unit_that_fails_with_the_one_that_was_started_is_told() throws Exception {
-        first =
-                """
-                systemctl() {
-                  case "$*" in
-                  "show "*" -- db@1.service db@2.service") cat HERE/dependents ;;
-                  show*) cat HERE/show ;;
-                  esac
-                }
-                """
-                        .replace("HERE", folder.toString());
+        first = """
+            systemctl() {
+              case "$*" in
+              "show "*" -- db@1.service db@2.service") cat HERE/dependents ;;
+              show*) cat HERE/show ;;
+              esac
+            }
+            """.replace("HERE", folder.toString());
         Files.writeString(
-                folder.resolve("show"),
-                "LoadState=loaded\nActiveState=active\nConsistsOf=db@1.service db@2.service\n");
-        String dependents =
-                """
-                Id=db@1.service
-                ActiveState=failed
-                StateChangeTimestampMonotonic=1
+                folder.resolve("show"), "LoadState=loaded\nActiveState=active\nConsistsOf=db@1.service db@2.service\n");
+        String dependents = """
+            Id=db@1.service
+            ActiveState=failed
+            StateChangeTimestampMonotonic=1
 
-                Id=db@2.service
-                ActiveState=active
-                StateChangeTimestampMonotonic=2
-                """;
+            Id=db@2.service
+            ActiveState=active
+            StateChangeTimestampMonotonic=2
+            """;
         Files.writeString(folder.resolve("dependents"), dependents);
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
-        Act act =
-                change(
-                                unit(
-                                        Map.of("LoadState", "loaded", "ActiveState", "inactive"),
-                                        Map.of()),
-                                start)
-                        .acts()
-                        .getFirst();
+        Act act = change(unit(Map.of("LoadState", "loaded", "ActiveState", "inactive"), Map.of()), start)
+                .acts()
+                .getFirst();
         assertThat(systemd.act(host, start, act).fields()).containsKey("started");
         assertThat(Rounds.observe(host, systemd, start).get("fallen")).isEqualTo("db@1.service");
         Script ask = ((Step.Run) act.steps().getFirst()).script();
         assertThat(host.run(ask).ok()).isTrue();
-        dependents =
-                dependents.replace(
-                        "active\nStateChangeTimestampMonotonic=2",
-                        "failed\nStateChangeTimestampMonotonic=3");
+        dependents = dependents.replace(
+                "active\nStateChangeTimestampMonotonic=2", "failed\nStateChangeTimestampMonotonic=3");
         // It did not stop cleanly, and waits for its turn to be started again.
         Files.writeString(folder.resolve("dependents"), dependents + "Job=7\n");
         UnitWatch.until(host, start.args(), "active", Countdown.stopwatch());
         Files.writeString(folder.resolve("dependents"), dependents);
-        assertThatThrownBy(
-                        () -> UnitWatch.until(host, start.args(), "active", Countdown.stopwatch()))
+        assertThatThrownBy(() -> UnitWatch.until(host, start.args(), "active", Countdown.stopwatch()))
                 .hasMessageStartingWith("db@2.service failed when app.service was started");
     }
 
     @Test
-    void a_unit_that_had_failed_before_the_one_it_belongs_to_came_up_may_be_mended()
-            throws Exception {
-        Files.writeString(
-                folder.resolve("show"),
-                """
-                Id=db@1.service
-                LoadState=loaded
-                ActiveState=active
-                ActiveEnterTimestampMonotonic=20
-                ConsistsOf=db@1.service
-                """);
+    void a_unit_that_had_failed_before_the_one_it_belongs_to_came_up_may_be_mended() throws Exception {
+        Files.writeString(folder.resolve("show"), """
+            Id=db@1.service
+            LoadState=loaded
+            ActiveState=active
+            ActiveEnterTimestampMonotonic=20
+            ConsistsOf=db@1.service
+            """);
         Files.writeString(
                 folder.resolve("dependents"),
                 "Id=db@1.service\nActiveState=failed\nStateChangeTimestampMonotonic=10\n");
-        first =
-                """
-                systemctl() {
-                  case "$*" in
-                  "show "*StateChange*) cat HERE/dependents ;;
-                  show*) cat HERE/show ;;
-                  esac
-                }
-                """
-                        .replace("HERE", folder.toString());
+        first = """
+            systemctl() {
+              case "$*" in
+              "show "*StateChange*) cat HERE/dependents ;;
+              show*) cat HERE/show ;;
+              esac
+            }
+            """.replace("HERE", folder.toString());
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         assertThat(Rounds.observe(host, systemd, start).get("fallen")).isEmpty();
@@ -426,8 +375,7 @@ class UnitsHereTest {
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         Files.writeString(
-                folder.resolve("show"),
-                "LoadState=loaded\nActiveState=inactive\nTriggeredBy=app.socket app.path\n");
+                folder.resolve("show"), "LoadState=loaded\nActiveState=inactive\nTriggeredBy=app.socket app.path\n");
         first = "systemctl() { case $1 in show) cat %s/show ;; is-active) [ $# = 5 ] ;; esac; }\n";
         first = first.formatted(folder);
         assertThat(Rounds.observe(host, systemd, start).get("TriggeredBy")).isNotEmpty();
@@ -437,10 +385,9 @@ class UnitsHereTest {
 
     @Test
     void a_file_that_changed_in_the_second_of_the_start_is_newer() throws Exception {
-        first =
-                """
-                stat() { command stat "$@" | sed -E 's/([0-9]{10})\\.[0-9]+/\\1/g'; }
-                """;
+        first = """
+            stat() { command stat "$@" | sed -E 's/([0-9]{10})\\.[0-9]+/\\1/g'; }
+            """;
         Process service = new ProcessBuilder("sleep", "100").start();
         try {
             Path own = Files.writeString(folder.resolve("own"), "changed since");
@@ -449,8 +396,7 @@ class UnitsHereTest {
                 Files.writeString(own, "changed since");
             }
             Files.writeString(
-                    folder.resolve("show"),
-                    "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
+                    folder.resolve("show"), "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
             var look = (ObservationMethod.Scripted<UnitState>) systemd.observe(reading(own));
             ScriptResult said = host.run(look.script());
             assertThat(said.out()).containsPattern("now=.*\\.[0-9]{9}\n");
@@ -461,20 +407,18 @@ class UnitsHereTest {
     }
 
     private static ModuleCall<SystemdArguments> reading(Path file) {
-        return ModuleCall.of(
-                new SystemdArguments(
-                        Optional.of("app"),
-                        Optional.of(SystemdArguments.State.STARTED),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Map.of(),
-                        List.of(file.toString()),
-                        true,
-                        Optional.empty()));
+        return ModuleCall.of(new SystemdArguments(
+                Optional.of("app"),
+                Optional.of(SystemdArguments.State.STARTED),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                List.of(file.toString()),
+                true,
+                Optional.empty()));
     }
 
-    private UnitState after(
-            UnitState seen, ModuleCall<SystemdArguments> call, Path path, PlannedLink... links) {
+    private UnitState after(UnitState seen, ModuleCall<SystemdArguments> call, Path path, PlannedLink... links) {
         return systemd.predict(
                 seen,
                 call,

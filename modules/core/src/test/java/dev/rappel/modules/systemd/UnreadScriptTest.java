@@ -3,8 +3,8 @@ package dev.rappel.modules.systemd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UnreadScriptTest {
     private static final String VENDOR_UNIT = "/usr/lib/systemd/system/db@.service";
 
-    @TempDir private Path root;
+    @TempDir
+    private Path root;
 
     private String file(String name) throws IOException {
         Path file = root.resolve(name);
@@ -24,16 +25,12 @@ class UnreadScriptTest {
     }
 
     private String unread(String... loadedDropIns) throws InterruptedException {
-        String text =
-                UnitQuery.COMMON
-                                .replace("/etc/systemd/system", root + "/etc")
-                                .replace("/run/systemd/system", root + "/run")
-                        + "unread db@a.service \"$1\" \"$2\"; printf %s \"$unread\"";
+        String text = UnitQuery.COMMON
+                        .replace("/etc/systemd/system", root + "/etc")
+                        .replace("/run/systemd/system", root + "/run")
+                + "unread db@a.service \"$1\" \"$2\"; printf %s \"$unread\"";
         ScriptResult result =
-                new LocalHost()
-                        .run(
-                                ScriptFactory.reading(
-                                        text, VENDOR_UNIT, String.join(" ", loadedDropIns)));
+                new LocalHost().run(ScriptFactory.reading(text, VENDOR_UNIT, String.join(" ", loadedDropIns)));
         assertThat(result.err()).isEmpty();
         return result.out();
     }

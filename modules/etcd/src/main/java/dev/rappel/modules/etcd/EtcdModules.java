@@ -58,41 +58,27 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),
                 new ModuleRegistration(LeaderStepDownModule.SPEC, LeaderStepDownModule::new),
                 new ModuleRegistration(DowngradeModule.SPEC, DowngradeModule::new),
-                new ModuleRegistration(
-                        RaftSnapshotModule.SPEC, () -> new RaftSnapshotModule(host.discovery())),
+                new ModuleRegistration(RaftSnapshotModule.SPEC, () -> new RaftSnapshotModule(host.discovery())),
                 new ModuleRegistration(SnapshotModule.SPEC, SnapshotModule::new),
+                new ModuleRegistration(RenewalPreflightModule.SPEC, () -> new RenewalPreflightModule(host.discovery())),
+                new ModuleRegistration(ExpiredCaRestartModule.SPEC, () -> new ExpiredCaRestartModule(host.discovery())),
+                new ModuleRegistration(CertificateFilesModule.SPEC, () -> new CertificateFilesModule(host.discovery())),
                 new ModuleRegistration(
-                        RenewalPreflightModule.SPEC,
-                        () -> new RenewalPreflightModule(host.discovery())),
-                new ModuleRegistration(
-                        ExpiredCaRestartModule.SPEC,
-                        () -> new ExpiredCaRestartModule(host.discovery())),
-                new ModuleRegistration(
-                        CertificateFilesModule.SPEC,
-                        () -> new CertificateFilesModule(host.discovery())),
-                new ModuleRegistration(
-                        RestorePreflightModule.SPEC,
-                        () -> new RestorePreflightModule(host.discovery(), snapshots)),
-                new ModuleRegistration(
-                        RestoreModule.SPEC, () -> new RestoreModule(host.discovery(), snapshots)),
+                        RestorePreflightModule.SPEC, () -> new RestorePreflightModule(host.discovery(), snapshots)),
+                new ModuleRegistration(RestoreModule.SPEC, () -> new RestoreModule(host.discovery(), snapshots)),
                 new ModuleRegistration(CompactionModule.SPEC, CompactionModule::new),
                 new ModuleRegistration(DefragModule.SPEC, DefragModule::new),
                 new ModuleRegistration(QuotaModule.SPEC, QuotaModule::new),
                 new ModuleRegistration(SpaceAlarmModule.SPEC, SpaceAlarmModule::new),
                 new ModuleRegistration(
-                        PreflightModule.SPEC,
-                        () -> new PreflightModule(host.discovery(), host.releases())),
+                        PreflightModule.SPEC, () -> new PreflightModule(host.discovery(), host.releases())),
                 new ModuleRegistration(LostMemberModule.SPEC, LostMemberModule::new),
-                new ModuleRegistration(
-                        JoinModule.SPEC, () -> new JoinModule(host.discovery(), host.start())),
+                new ModuleRegistration(JoinModule.SPEC, () -> new JoinModule(host.discovery(), host.start())),
                 new ModuleRegistration(LeaveModule.SPEC, () -> new LeaveModule(host.discovery())),
-                new ModuleRegistration(
-                        NextVersionModule.SPEC, () -> new NextVersionModule(host.discovery())),
-                new ModuleRegistration(
-                        MeasureModule.SPEC, () -> new MeasureModule(host.discovery())),
+                new ModuleRegistration(NextVersionModule.SPEC, () -> new NextVersionModule(host.discovery())),
+                new ModuleRegistration(MeasureModule.SPEC, () -> new MeasureModule(host.discovery())),
                 new ModuleRegistration(PriorityModule.SPEC, PriorityModule::new),
-                new ModuleRegistration(
-                        PeerTrafficPriorityModule.SPEC, PeerTrafficPriorityModule::new),
+                new ModuleRegistration(PeerTrafficPriorityModule.SPEC, PeerTrafficPriorityModule::new),
                 new ModuleRegistration(AvailabilityModule.SPEC, AvailabilityModule::new));
         return all;
     }

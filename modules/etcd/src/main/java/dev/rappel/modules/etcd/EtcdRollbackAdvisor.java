@@ -15,26 +15,18 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     private static final String TARGET = "etcd_target";
 
     /** The variables that select the release to install. */
-    private static final List<String> RELEASE_VARIABLES =
-            List.of(ARCHIVE, TARGET, "etcd_image", "etcd_image_archive");
+    private static final List<String> RELEASE_VARIABLES = List.of(ARCHIVE, TARGET, "etcd_image", "etcd_image_archive");
 
     @Override
-    public Optional<RollbackRecipe> advise(
-            Set<String> modules, Function<String, Optional<Value>> variables) {
+    public Optional<RollbackRecipe> advise(Set<String> modules, Function<String, Optional<Value>> variables) {
         if (modules.contains("etcd.join")) {
-            return Optional.of(
-                    new RollbackRecipe(
-                            Optional.empty(),
-                            List.of(),
-                            List.of(),
-                            List.of("etcd_remove"),
-                            Optional.of("etcd_remove")));
+            return Optional.of(new RollbackRecipe(
+                    Optional.empty(), List.of(), List.of(), List.of("etcd_remove"), Optional.of("etcd_remove")));
         }
         Function<String, Optional<String>> strings =
                 name -> variables.apply(name).flatMap(EtcdRollbackAdvisor::text);
         if (strings.apply("etcd_archives").isPresent()) {
-            Optional<RollbackRecipe> multiStep =
-                    variables.apply("first").flatMap(EtcdRollbackAdvisor::toFirstVersion);
+            Optional<RollbackRecipe> multiStep = variables.apply("first").flatMap(EtcdRollbackAdvisor::toFirstVersion);
             if (multiStep.isPresent()) {
                 return multiStep;
             }
@@ -52,34 +44,20 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
         }
         return Optional.ofNullable(step.fields().get("from"))
                 .flatMap(EtcdRollbackAdvisor::text)
-                .map(minor ->
-                        new RollbackRecipe(
-                                Optional.empty(),
-                                List.of(TARGET + "=" + minor),
-                                List.of(),
-                                List.of(TARGET),
-                                Optional.empty()));
+                .map(minor -> new RollbackRecipe(
+                        Optional.empty(), List.of(TARGET + "=" + minor), List.of(), List.of(TARGET), Optional.empty()));
     }
 
-    private static Optional<RollbackRecipe> ofStep(
-            String playbook, Function<String, Optional<String>> strings) {
+    private static Optional<RollbackRecipe> ofStep(String playbook, Function<String, Optional<String>> strings) {
         Optional<MinorVersion> from = strings.apply("etcd_from").flatMap(MinorVersion::parse);
         Optional<MinorVersion> to = strings.apply("etcd_to").flatMap(MinorVersion::parse);
         if (from.isPresent() && to.isPresent() && from.get().compareTo(to.get()) <= 0) {
             return Optional.of(
-                    reinstall(
-                            from.equals(to) ? Optional.empty() : Optional.of(playbook),
-                            from.get(),
-                            strings));
+                    reinstall(from.equals(to) ? Optional.empty() : Optional.of(playbook), from.get(), strings));
         }
         // A downgrade keeps the previous binaries on the hosts, so its rollback needs no release.
         return Optional.of(
-                new RollbackRecipe(
-                        Optional.of(playbook),
-                        List.of(),
-                        List.of(),
-                        RELEASE_VARIABLES,
-                        Optional.empty()));
+                new RollbackRecipe(Optional.of(playbook), List.of(), List.of(), RELEASE_VARIABLES, Optional.empty()));
     }
 
     /**
@@ -87,15 +65,12 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
      * must supply.
      */
     private static RollbackRecipe reinstall(
-            Optional<String> playbook,
-            MinorVersion previous,
-            Function<String, Optional<String>> strings) {
+            Optional<String> playbook, MinorVersion previous, Function<String, Optional<String>> strings) {
         String release = "the etcd " + previous + " release that the cluster ran before";
         boolean fromArchive = strings.apply(ARCHIVE).isPresent();
-        RollbackRecipe.Input input =
-                fromArchive
-                        ? new RollbackRecipe.Input("OLD_ARCHIVE", "the archive of " + release)
-                        : new RollbackRecipe.Input("OLD_VERSION", "the version of " + release);
+        RollbackRecipe.Input input = fromArchive
+                ? new RollbackRecipe.Input("OLD_ARCHIVE", "the archive of " + release)
+                : new RollbackRecipe.Input("OLD_VERSION", "the version of " + release);
         return new RollbackRecipe(
                 playbook,
                 List.of((fromArchive ? ARCHIVE : TARGET) + "=" + input.placeholder()),

@@ -39,26 +39,22 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class AvailabilityIT {
     /** Wipes a member's data, and starts it as a new single-member cluster. */
-    private static final String REPLACED =
-            """
-            e=$(systemctl show -p ExecStart etcd | sed -n 's/.*argv\\[\\]=\\(.*\\) ; ignore_errors.*/\\1/p')
-            name=${e#*--name=} peer=${e#*--initial-advertise-peer-urls=}
-            mkdir -p /etc/systemd/system/etcd.service.d
-            printf '[Service]\\nExecStart=\\nExecStart=%s\\n' "$(echo "$e" |
-              sed "s#--initial-cluster=[^ ]*#--initial-cluster=${name%% *}=${peer%% *}#")" \\
-              > /etc/systemd/system/etcd.service.d/alone.conf
-            systemctl stop etcd; rm -rf /var/lib/etcd/*; systemctl daemon-reload; systemctl start etcd
-            """;
+    private static final String REPLACED = """
+        e=$(systemctl show -p ExecStart etcd | sed -n 's/.*argv\\[\\]=\\(.*\\) ; ignore_errors.*/\\1/p')
+        name=${e#*--name=} peer=${e#*--initial-advertise-peer-urls=}
+        mkdir -p /etc/systemd/system/etcd.service.d
+        printf '[Service]\\nExecStart=\\nExecStart=%s\\n' "$(echo "$e" |
+          sed "s#--initial-cluster=[^ ]*#--initial-cluster=${name%% *}=${peer%% *}#")" \\
+          > /etc/systemd/system/etcd.service.d/alone.conf
+        systemctl stop etcd; rm -rf /var/lib/etcd/*; systemctl daemon-reload; systemctl start etcd
+        """;
 
     private static TestCluster cluster;
 
     @BeforeAll
     static void up() throws Exception {
-        cluster =
-                new TestCluster(
-                        "etcd2-watched",
-                        ClusterSpec.of(3, new EtcdVersion(3, 7, 1))
-                                .tls(TlsMode.mutual(KeyFormat.SEC1)));
+        cluster = new TestCluster(
+                "etcd2-watched", ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
         cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 
@@ -73,14 +69,12 @@ final class AvailabilityIT {
         AvailabilityModule module = new AvailabilityModule();
         ModuleCall<AvailabilityArguments> call = ModuleCall.of(arguments());
         HostAccess first = cluster.hosts().getFirst();
-        Change<AvailabilityModule.State> change =
-                module.diff(new AvailabilityModule.State(false), call);
+        Change<AvailabilityModule.State> change = module.diff(new AvailabilityModule.State(false), call);
         assertThat(change).isInstanceOf(Change.Some.class);
-        Value.MapValue given =
-                module.act(
-                        first,
-                        call,
-                        ((Change.Some<AvailabilityModule.State>) change).acts().getFirst());
+        Value.MapValue given = module.act(
+                first,
+                call,
+                ((Change.Some<AvailabilityModule.State>) change).acts().getFirst());
         assertThat(module.observe(call.done(given)))
                 .isEqualTo(new ObservationMethod.Known<>(new AvailabilityModule.State(true)));
 
@@ -111,8 +105,7 @@ final class AvailabilityIT {
         assertThat(number(result, "errors")).isLessThan(5); // the leader is restarted too
         assertThat(number(result, "elections")).isBetween(1L, 3L); // the leader was stopped too
         Value.MapValue members =
-                (Value.MapValue)
-                        Objects.requireNonNull(result.fields().get("longest_gap_of_members_ms"));
+                (Value.MapValue) Objects.requireNonNull(result.fields().get("longest_gap_of_members_ms"));
         for (HostAccess host : cluster.hosts()) {
             assertThat(number(members, host.name())).isGreaterThan(1_000);
             assertThat(summary).anyMatch(line -> line.startsWith(host.name() + " "));
@@ -129,46 +122,36 @@ final class AvailabilityIT {
         assertThat(preflight("3.5.31", "etcd"))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        blocked ->
-                                assertThat(blocked.why())
-                                        .contains("1. ", "from 3.7 to 3.5", "3.5.31 is too old"));
-        assertThat(preflight("3.6.14", "etcd-elsewhere"))
-                .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        blocked -> {
-                            assertThat(blocked.why())
-                                    .contains("there is no unit etcd-elsewhere.service");
-                            assertThat(blocked.help()).endsWith("-e etcd_unit=etcd");
-                        });
+                        blocked -> assertThat(blocked.why()).contains("1. ", "from 3.7 to 3.5", "3.5.31 is too old"));
+        assertThat(preflight("3.6.14", "etcd-elsewhere")).isInstanceOfSatisfying(Change.Blocked.class, blocked -> {
+            assertThat(blocked.why()).contains("there is no unit etcd-elsewhere.service");
+            assertThat(blocked.help()).endsWith("-e etcd_unit=etcd");
+        });
     }
 
-    private static Change<PreflightModule.State> preflight(String to, String unit)
-            throws Exception {
+    private static Change<PreflightModule.State> preflight(String to, String unit) throws Exception {
         MemberModules host = new MemberModules();
         PreflightModule module = new PreflightModule(host.discovery(), host.releases());
-        ModuleCall<PreflightArguments> call =
-                ModuleCall.of(
-                        new PreflightArguments(
-                                VersionNumber.parse(to).orElseThrow(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                false,
-                                false,
-                                false,
-                                2.5,
-                                false,
-                                false,
-                                new MemberAccess(
-                                        unit,
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.empty())));
-        if (module.observe(call)
-                instanceof ObservationMethod.Direct<PreflightModule.State>(var look)) {
+        ModuleCall<PreflightArguments> call = ModuleCall.of(new PreflightArguments(
+                VersionNumber.parse(to).orElseThrow(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                false,
+                2.5,
+                false,
+                false,
+                new MemberAccess(
+                        unit,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())));
+        if (module.observe(call) instanceof ObservationMethod.Direct<PreflightModule.State>(var look)) {
             return module.diff(look.at(cluster.hosts().getFirst()), call);
         }
         throw new AssertionError("expected a direct observation");

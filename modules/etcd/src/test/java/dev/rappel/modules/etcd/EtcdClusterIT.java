@@ -15,7 +15,6 @@ import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.release.EtcdVersion;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -31,6 +30,7 @@ import dev.rappel.modules.etcd.health.HealthModule;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.testkit.Rounds;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,36 +48,32 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class EtcdClusterIT {
     /** Arguments: the unit name, the client URL, then any other etcd flags. */
-    private static final String OTHER =
-            """
-            systemctl stop 'etcd-other-*'
-            rm -rf /var/lib/other && mkdir -p /var/lib/other && cd /var/lib/other || exit
-            key() { openssl req "$@" -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes; }
-            key -x509 -keyout ca-key.pem -out ca.pem -subj /CN=authority -days 20 || exit
-            for n in server client; do
-              key -keyout $n-key.pem -out $n.csr -subj /CN=$n
-              printf 'extendedKeyUsage=%sAuth\\nsubjectAltName=IP:127.0.0.1\\n' $n > $n.ext
-              openssl x509 -req -in $n.csr -CA ca.pem -CAkey ca-key.pem -CAcreateserial \\
-                -extfile $n.ext -out $n.pem -days 20 || exit
-            done
-            unit=$1 url=$2
-            shift 2
-            systemd-run -q --unit "$unit" -p Type=notify -p WorkingDirectory=/var/lib/other \\
-              /usr/local/bin/etcd --data-dir=data --listen-client-urls="$url" --advertise-client-urls="$url" \\
-              --listen-peer-urls=http://127.0.0.1:12380 --initial-advertise-peer-urls=http://127.0.0.1:12380 \\
-              --initial-cluster=default=http://127.0.0.1:12380 "$@"
-            """;
+    private static final String OTHER = """
+        systemctl stop 'etcd-other-*'
+        rm -rf /var/lib/other && mkdir -p /var/lib/other && cd /var/lib/other || exit
+        key() { openssl req "$@" -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes; }
+        key -x509 -keyout ca-key.pem -out ca.pem -subj /CN=authority -days 20 || exit
+        for n in server client; do
+          key -keyout $n-key.pem -out $n.csr -subj /CN=$n
+          printf 'extendedKeyUsage=%sAuth\\nsubjectAltName=IP:127.0.0.1\\n' $n > $n.ext
+          openssl x509 -req -in $n.csr -CA ca.pem -CAkey ca-key.pem -CAcreateserial \\
+            -extfile $n.ext -out $n.pem -days 20 || exit
+        done
+        unit=$1 url=$2
+        shift 2
+        systemd-run -q --unit "$unit" -p Type=notify -p WorkingDirectory=/var/lib/other \\
+          /usr/local/bin/etcd --data-dir=data --listen-client-urls="$url" --advertise-client-urls="$url" \\
+          --listen-peer-urls=http://127.0.0.1:12380 --initial-advertise-peer-urls=http://127.0.0.1:12380 \\
+          --initial-cluster=default=http://127.0.0.1:12380 "$@"
+        """;
 
     private static TestCluster cluster;
     private static int others;
 
     @BeforeAll
     static void up() throws Exception {
-        cluster =
-                new TestCluster(
-                        "etcdrpc-look",
-                        ClusterSpec.of(3, new EtcdVersion(3, 7, 1))
-                                .tls(TlsMode.mutual(KeyFormat.SEC1)));
+        cluster = new TestCluster(
+                "etcdrpc-look", ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
         cluster.lab().requireCluster().settle(Duration.ofMinutes(2));
     }
 
@@ -94,13 +90,12 @@ final class EtcdClusterIT {
         assertThat(ClusterHealthCheck.findings(state)).isEmpty();
         assertThat(state.listed()).hasSize(3);
         assertThat(state.leader()).isPresent();
-        assertThat(state.answered())
-                .allSatisfy(a -> {
-                    assertThat(a.status().version()).isEqualTo("3.7.1");
-                    assertThat(a.clusterVersion()).isEqualTo("3.7.0");
-                    assertThat(a.status().storage()).contains("3.7.0");
-                    assertThat(a.status().downgrade()).isPresent();
-                });
+        assertThat(state.answered()).allSatisfy(a -> {
+            assertThat(a.status().version()).isEqualTo("3.7.1");
+            assertThat(a.clusterVersion()).isEqualTo("3.7.0");
+            assertThat(a.status().storage()).contains("3.7.0");
+            assertThat(a.status().downgrade()).isPresent();
+        });
     }
 
     @Test
@@ -109,11 +104,9 @@ final class EtcdClusterIT {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
             assertThat(rpc.authStatus()).isEqualTo(AuthStatus.OFF);
             rpc.downgrade(DowngradeAction.VALIDATE, "3.6", EtcdClient.CALL_TIMEOUT);
-            assertThatThrownBy(
-                            () -> rpc.downgrade(DowngradeAction.VALIDATE, "3.4", EtcdClient.CALL_TIMEOUT))
+            assertThatThrownBy(() -> rpc.downgrade(DowngradeAction.VALIDATE, "3.4", EtcdClient.CALL_TIMEOUT))
                     .isInstanceOfSatisfying(
-                            Failure.class,
-                            f -> assertThat(f.why()).contains("invalid downgrade target version"));
+                            Failure.class, f -> assertThat(f.why()).contains("invalid downgrade target version"));
             long revision = rpc.put("a key", "a value", EtcdClient.CALL_TIMEOUT);
             assertThat(rpc.linearizableRead(EtcdClient.CALL_TIMEOUT)).isEqualTo(revision);
             assertThat(rpc.countKeys()).isEqualTo(1);
@@ -124,23 +117,19 @@ final class EtcdClusterIT {
     @Test
     @Order(3)
     void a_certificate_from_another_ca_is_reported() throws Exception {
-        MemberAccess wrong =
-                new MemberAccess(
-                        "etcd",
-                        Optional.empty(),
-                        Optional.of(java.nio.file.Path.of("/etc/ssl/certs/ca-certificates.crt")),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+        MemberAccess wrong = new MemberAccess(
+                "etcd",
+                Optional.empty(),
+                Optional.of(java.nio.file.Path.of("/etc/ssl/certs/ca-certificates.crt")),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         try (EtcdClient rpc = MemberConnector.open(first(), wrong)) {
-            assertThatThrownBy(rpc::status)
-                    .isInstanceOfSatisfying(
-                            Failure.class,
-                            f -> {
-                                assertThat(f.why()).contains("untrusted CA");
-                                assertThat(f.help()).contains("cacert");
-                            });
+            assertThatThrownBy(rpc::status).isInstanceOfSatisfying(Failure.class, f -> {
+                assertThat(f.why()).contains("untrusted CA");
+                assertThat(f.help()).contains("cacert");
+            });
         }
     }
 
@@ -149,18 +138,15 @@ final class EtcdClusterIT {
     void the_guard_allows_a_follower_but_not_the_leader_or_a_second_member() throws Exception {
         ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
         String leader = state.leader().map(MemberReport::host).orElseThrow();
-        HostAccess follower =
-                cluster.hosts().stream()
-                        .filter(h -> !h.name().equals(leader))
-                        .findFirst()
-                        .orElseThrow();
-        HostAccess third =
-                cluster.hosts().stream()
-                        .filter(h -> !h.name().equals(leader) && !h.name().equals(follower.name()))
-                        .findFirst()
-                        .orElseThrow();
-        assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS))
-                .isInstanceOf(GuardVerdict.Allowed.class);
+        HostAccess follower = cluster.hosts().stream()
+                .filter(h -> !h.name().equals(leader))
+                .findFirst()
+                .orElseThrow();
+        HostAccess third = cluster.hosts().stream()
+                .filter(h -> !h.name().equals(leader) && !h.name().equals(follower.name()))
+                .findFirst()
+                .orElseThrow();
+        assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS)).isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(QuorumGuard.judge(state, leader)).isInstanceOf(GuardVerdict.Denied.class);
         cluster.machine(third.name()).exec("systemctl stop etcd");
         try {
@@ -168,10 +154,8 @@ final class EtcdClusterIT {
                     .isInstanceOfSatisfying(
                             GuardVerdict.Denied.class,
                             denied -> assertThat(denied.why()).contains(third.name()));
-            assertThat(
-                            ClusterProblem.seen(
-                                    ClusterHealthCheck.findings(
-                                            ClusterQuery.at(follower, MemberAccess.DEFAULTS))))
+            assertThat(ClusterProblem.seen(
+                            ClusterHealthCheck.findings(ClusterQuery.at(follower, MemberAccess.DEFAULTS))))
                     .contains(third.name() + ": etcd is not running on " + third.name());
         } finally {
             cluster.machine(third.name()).exec("systemctl start etcd");
@@ -203,7 +187,8 @@ final class EtcdClusterIT {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
             rpc.put("a key", "again", EtcdClient.CALL_TIMEOUT);
             long newest = rpc.put("a key", "and again", EtcdClient.CALL_TIMEOUT);
-            assertThat(etcd.etcdctl("compaction", "--physical", Long.toString(newest)).ok())
+            assertThat(etcd.etcdctl("compaction", "--physical", Long.toString(newest))
+                            .ok())
                     .isTrue();
         }
         cluster.machine(first().name()).exec("systemctl restart etcd");
@@ -222,16 +207,13 @@ final class EtcdClusterIT {
     void the_cluster_is_healthy_right_after_a_partition_heals() throws Exception {
         LabFaults faults = new LabFaults(cluster.lab());
         LabFault cut = LabFault.of("cut-peers", Optional.empty());
-        String leader =
-                ClusterQuery.at(first(), MemberAccess.DEFAULTS)
-                        .leader()
-                        .map(MemberReport::host)
-                        .orElseThrow();
+        String leader = ClusterQuery.at(first(), MemberAccess.DEFAULTS)
+                .leader()
+                .map(MemberReport::host)
+                .orElseThrow();
         HealthModule health = new HealthModule();
         ModuleCall<HealthArguments> call =
-                ModuleCall.of(
-                        new HealthArguments(
-                                Duration.ZERO, false, false, false, MemberAccess.DEFAULTS));
+                ModuleCall.of(new HealthArguments(Duration.ZERO, false, false, false, MemberAccess.DEFAULTS));
         faults.inject(leader, cut);
         try {
             while (ClusterQuery.at(first(), MemberAccess.DEFAULTS)
@@ -249,8 +231,7 @@ final class EtcdClusterIT {
     /** Starts a single-member cluster in a separate unit on the first host. */
     private static void other(String... flags) throws Exception {
         others++;
-        String[] arguments =
-                Stream.concat(Stream.of(other()), Stream.of(flags)).toArray(String[]::new);
+        String[] arguments = Stream.concat(Stream.of(other()), Stream.of(flags)).toArray(String[]::new);
         assertThat(cluster.machine(first().name()).exec(OTHER, arguments).ok()).isTrue();
     }
 
@@ -293,8 +274,7 @@ final class EtcdClusterIT {
 
     @Test
     @Order(9)
-    void a_member_with_a_server_only_certificate_is_queried_with_its_client_certificate()
-            throws Exception {
+    void a_member_with_a_server_only_certificate_is_queried_with_its_client_certificate() throws Exception {
         other(
                 "https://127.0.0.1:12379",
                 "--cert-file=server.pem",
@@ -313,12 +293,10 @@ final class EtcdClusterIT {
     @Order(10)
     void a_wrong_unit_name_suggests_the_right_one() {
         assertThatThrownBy(() -> MemberConnector.open(first(), unit("etcd-member")))
-                .isInstanceOfSatisfying(
-                        Failure.class,
-                        f -> {
-                            assertThat(f.why()).startsWith("there is no unit etcd-member");
-                            assertThat(f.help()).contains("-e etcd_unit=etcd");
-                        });
+                .isInstanceOfSatisfying(Failure.class, f -> {
+                    assertThat(f.why()).startsWith("there is no unit etcd-member");
+                    assertThat(f.help()).contains("-e etcd_unit=etcd");
+                });
     }
 
     private static HostAccess first() {

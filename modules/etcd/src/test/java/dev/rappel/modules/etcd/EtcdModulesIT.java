@@ -56,11 +56,8 @@ final class EtcdModulesIT {
 
     @BeforeAll
     static void up() throws Exception {
-        cluster =
-                new TestCluster(
-                        "etcdrpc-modules",
-                        ClusterSpec.of(3, new EtcdVersion(3, 7, 1))
-                                .tls(TlsMode.mutual(KeyFormat.PKCS1)));
+        cluster = new TestCluster(
+                "etcdrpc-modules", ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.PKCS1)));
         cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 
@@ -70,29 +67,27 @@ final class EtcdModulesIT {
     }
 
     /** Runs a module as the engine does; true when there was something to do. */
-    private static <A extends Record, S> boolean converge(
-            Module<A, S> module, HostAccess host, A args) throws Exception {
+    private static <A extends Record, S> boolean converge(Module<A, S> module, HostAccess host, A args)
+            throws Exception {
         ModuleCall<A> call = ModuleCall.of(args);
         Change<S> change = module.diff(observe(module, host, call), call);
         if (change instanceof Change.Some<S> some) {
             for (Act act : some.acts()) {
                 call = call.done(module.act(host, call, act));
             }
-            assertThat(module.diff(observe(module, host, call), call))
-                    .isInstanceOf(Change.None.class);
+            assertThat(module.diff(observe(module, host, call), call)).isInstanceOf(Change.None.class);
             return true;
         }
         assertThat(change).isInstanceOf(Change.None.class);
         return false;
     }
 
-    private static <A extends Record, S> S observe(
-            Module<A, S> module, HostAccess host, ModuleCall<A> call) throws Exception {
+    private static <A extends Record, S> S observe(Module<A, S> module, HostAccess host, ModuleCall<A> call)
+            throws Exception {
         return switch (module.observe(call)) {
             case ObservationMethod.Direct<S>(var look) -> look.at(host);
             case ObservationMethod.Known<S>(S state) -> state;
-            case ObservationMethod.Scripted<S>(var script, var reader) ->
-                    reader.read(host.run(script));
+            case ObservationMethod.Scripted<S>(var script, var reader) -> reader.read(host.run(script));
         };
     }
 
@@ -102,8 +97,7 @@ final class EtcdModulesIT {
         MemberFactsModule member = new MemberFactsModule();
         int leaders = 0;
         for (HostAccess host : cluster.hosts()) {
-            Value.MapValue facts =
-                    member.facts(observe(member, host, ModuleCall.of(memberArguments())));
+            Value.MapValue facts = member.facts(observe(member, host, ModuleCall.of(memberArguments())));
             assertThat(facts.fields().keySet())
                     .containsExactlyInAnyOrderElementsOf(
                             member.spec().facts().stream().map(f -> f.name()).toList());
@@ -117,15 +111,9 @@ final class EtcdModulesIT {
 
     @Test
     @Order(2)
-    void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path folder)
-            throws Exception {
-        SnapshotArguments args =
-                new SnapshotArguments(
-                        folder.resolve("kept"),
-                        1,
-                        Duration.ofMinutes(1),
-                        Duration.ofMinutes(1),
-                        MemberAccess.DEFAULTS);
+    void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path folder) throws Exception {
+        SnapshotArguments args = new SnapshotArguments(
+                folder.resolve("kept"), 1, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
         assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
         Thread.sleep(1100); // file names have seconds
         assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
@@ -134,11 +122,8 @@ final class EtcdModulesIT {
                     .hasSize(2)
                     .filteredOn(f -> f.toString().endsWith(".db"))
                     .singleElement()
-                    .satisfies(f ->
-                            assertThat(
-                                            PosixFilePermissions.toString(
-                                                    Files.getPosixFilePermissions(f)))
-                                    .isEqualTo("rw-------"));
+                    .satisfies(f -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(f)))
+                            .isEqualTo("rw-------"));
         }
     }
 
@@ -148,15 +133,16 @@ final class EtcdModulesIT {
         String leader = leader();
         for (HostAccess host : cluster.hosts()) {
             if (!host.name().equals(leader)) {
-                assertThat(converge(new LeaderStepDownModule(), host, leaderArguments())).isFalse();
+                assertThat(converge(new LeaderStepDownModule(), host, leaderArguments()))
+                        .isFalse();
             }
         }
-        HostAccess leading =
-                cluster.hosts().stream()
-                        .filter(h -> h.name().equals(leader))
-                        .findFirst()
-                        .orElseThrow();
-        assertThat(converge(new LeaderStepDownModule(), leading, leaderArguments())).isTrue();
+        HostAccess leading = cluster.hosts().stream()
+                .filter(h -> h.name().equals(leader))
+                .findFirst()
+                .orElseThrow();
+        assertThat(converge(new LeaderStepDownModule(), leading, leaderArguments()))
+                .isTrue();
         assertThat(leader()).isNotEqualTo(leader);
     }
 
@@ -174,11 +160,10 @@ final class EtcdModulesIT {
 
         DowngradeArguments cancelled = downgrade(DowngradeArguments.State.CANCELLED, "3.6");
         assertThat(converge(module, first(), cancelled)).isTrue();
-        assertThat(ClusterQuery.at(first(), MemberAccess.DEFAULTS).answered())
-                .allSatisfy(a -> {
-                    assertThat(a.clusterVersion()).isEqualTo("3.7.0");
-                    assertThat(a.status().storage()).contains("3.7.0");
-                });
+        assertThat(ClusterQuery.at(first(), MemberAccess.DEFAULTS).answered()).allSatisfy(a -> {
+            assertThat(a.clusterVersion()).isEqualTo("3.7.0");
+            assertThat(a.status().storage()).contains("3.7.0");
+        });
         assertThat(converge(module, first(), cancelled)).isFalse();
     }
 
@@ -186,10 +171,8 @@ final class EtcdModulesIT {
     @Order(5)
     void a_downgrade_to_3_4_is_refused_because_it_would_stop_the_members() throws Exception {
         DowngradeModule module = new DowngradeModule();
-        ModuleCall<DowngradeArguments> call =
-                ModuleCall.of(downgrade(DowngradeArguments.State.ENABLED, "3.4"));
-        assertThat(module.diff(observe(module, first(), call), call))
-                .isInstanceOf(Change.Blocked.class);
+        ModuleCall<DowngradeArguments> call = ModuleCall.of(downgrade(DowngradeArguments.State.ENABLED, "3.4"));
+        assertThat(module.diff(observe(module, first(), call), call)).isInstanceOf(Change.Blocked.class);
     }
 
     @Test
@@ -202,8 +185,7 @@ final class EtcdModulesIT {
         // The version may still change, so the module waits for it and then times out.
         assertThat(module.diff(state, call)).isInstanceOf(Change.Some.class);
         assertThat(ClusterProblem.seen(state.findings())).contains("runs 3.7.1, not 3.6.14");
-        Change.Some<VerifyModule.State> change =
-                (Change.Some<VerifyModule.State>) module.diff(state, call);
+        Change.Some<VerifyModule.State> change = (Change.Some<VerifyModule.State>) module.diff(state, call);
         assertThatThrownBy(() -> module.act(first(), call, change.acts().getFirst()))
                 .hasMessageContaining("not at 3.6.14")
                 .hasMessageContaining("runs 3.7.1");
@@ -211,24 +193,17 @@ final class EtcdModulesIT {
 
     @Test
     @Order(7)
-    void snapshot_and_verify_fail_while_the_data_of_one_member_differs(@TempDir Path folder)
-            throws Exception {
+    void snapshot_and_verify_fail_while_the_data_of_one_member_differs(@TempDir Path folder) throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
             rpc.put("honey", "as sweet as ever", EtcdClient.CALL_TIMEOUT);
         }
         String damaged = cluster.hosts().get(1).name();
         cluster.machine(damaged)
-                .exec(
-                        "systemctl stop etcd"
-                                + " && sed -i 's/as sweet as ever/as sour as never/' \"$(find /var/lib/etcd -name db)\""
-                                + " && systemctl start etcd");
-        SnapshotArguments args =
-                new SnapshotArguments(
-                        folder.resolve("kept"),
-                        0,
-                        Duration.ofMinutes(1),
-                        Duration.ofMinutes(1),
-                        MemberAccess.DEFAULTS);
+                .exec("systemctl stop etcd"
+                        + " && sed -i 's/as sweet as ever/as sour as never/' \"$(find /var/lib/etcd -name db)\""
+                        + " && systemctl start etcd");
+        SnapshotArguments args = new SnapshotArguments(
+                folder.resolve("kept"), 0, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
         assertThatThrownBy(() -> converge(new SnapshotModule(), first(), args))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
         assertThat(folder.resolve("kept")).doesNotExist();
@@ -263,8 +238,7 @@ final class EtcdModulesIT {
     }
 
     private static HealthArguments healthArguments() {
-        return new HealthArguments(
-                Duration.ofSeconds(5), false, false, false, MemberAccess.DEFAULTS);
+        return new HealthArguments(Duration.ofSeconds(5), false, false, false, MemberAccess.DEFAULTS);
     }
 
     private static LeaderStepDownArguments leaderArguments() {
@@ -273,9 +247,6 @@ final class EtcdModulesIT {
 
     private static DowngradeArguments downgrade(DowngradeArguments.State state, String target) {
         return new DowngradeArguments(
-                VersionNumber.parse(target),
-                state,
-                Duration.ofSeconds(60),
-                MemberAccess.DEFAULTS);
+                VersionNumber.parse(target), state, Duration.ofSeconds(60), MemberAccess.DEFAULTS);
     }
 }

@@ -30,15 +30,13 @@ import java.util.function.Supplier;
 
 /** A real cluster on hosts of a lab, reached over SSH with root's rights as a run would. */
 final class TestCluster {
-    private static final ProgressListener QUIET =
-            what ->
-                    new ProgressListener.Step() {
-                        @Override
-                        public void done() {}
+    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {
+        @Override
+        public void done() {}
 
-                        @Override
-                        public void done(String outcome) {}
-                    };
+        @Override
+        public void done(String outcome) {}
+    };
 
     private final LabLifecycle labs = LabLifecycle.ofThisUser();
     private final String name;
@@ -52,14 +50,11 @@ final class TestCluster {
         labs.down(name, QUIET); // what a killed run left
         lab = labs.up(LabSpec.of(name, HostOptions.standard(), spec), QUIET);
         String config = lab.hosts().directory().sshConfig().toString();
-        links =
-                HostConnections.open(
-                        lab.hosts().targets().stream()
-                                .map(h ->
-                                        SshTarget.of(h.name(), h.name())
-                                                .withArguments(List.of("-F", config)))
-                                .toList(),
-                        KeyPassphraseSource.NONE);
+        links = HostConnections.open(
+                lab.hosts().targets().stream()
+                        .map(h -> SshTarget.of(h.name(), h.name()).withArguments(List.of("-F", config)))
+                        .toList(),
+                KeyPassphraseSource.NONE);
         for (LabHost host : lab.hosts().targets()) {
             hosts.add(new Together(links.to(host.name(), RunAs.of("root"))));
         }
@@ -121,8 +116,7 @@ final class TestCluster {
         }
 
         @Override
-        public ByteChannel connect(String address, int port, Duration deadline)
-                throws Failure, InterruptedException {
+        public ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException {
             return host.connect(address, port, deadline);
         }
 

@@ -77,8 +77,7 @@ public final class Trace34 {
     /** Reads a file of the recording. */
     public static String text(String name) {
         try (InputStream in = Trace34.class.getResourceAsStream(DIRECTORY + name)) {
-            return new String(
-                    Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,21 +91,16 @@ public final class Trace34 {
     }
 
     private MemberReport report(String host, List<ListedMember> members) {
-        Optional<MemberStatus> status =
-                answer(host, "status", "Status")
-                        .map(node -> {
-                            try {
-                                return Recorded.status(node);
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                        });
+        Optional<MemberStatus> status = answer(host, "status", "Status").map(node -> {
+            try {
+                return Recorded.status(node);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
         if (status.isEmpty()) {
             return new MemberReport.Silent(
-                    host,
-                    MemberReason.NOT_RUNNING,
-                    "etcd is not running on " + host,
-                    "check: systemctl status etcd");
+                    host, MemberReason.NOT_RUNNING, "etcd is not running on " + host, "check: systemctl status etcd");
         }
         return new MemberReport.Answered(
                 host,
@@ -146,20 +140,18 @@ public final class Trace34 {
     }
 
     private Optional<JsonNode> answer(String host, String key, String field) {
-        return Optional.of(json(entry(host, key)).path(0).path(field))
-                .filter(node -> !node.isMissingNode());
+        return Optional.of(json(entry(host, key)).path(0).path(field)).filter(node -> !node.isMissingNode());
     }
 
     private static List<ListedMember> members() {
         List<ListedMember> members = new ArrayList<>();
         for (JsonNode node : json(text("member-list.json")).path("members")) {
-            members.add(
-                    new ListedMember(
-                            Recorded.number(node, "ID"),
-                            node.path("name").textValue(),
-                            List.of(node.path("peerURLs").path(0).textValue()),
-                            List.of(node.path("clientURLs").path(0).textValue()),
-                            false));
+            members.add(new ListedMember(
+                    Recorded.number(node, "ID"),
+                    node.path("name").textValue(),
+                    List.of(node.path("peerURLs").path(0).textValue()),
+                    List.of(node.path("clientURLs").path(0).textValue()),
+                    false));
         }
         return members;
     }

@@ -31,8 +31,7 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
      *
      * @param folder where its program is put, and what its relative paths are relative to
      */
-    public UnitHere(Path folder, Map<String, String> environment, String... flags)
-            throws IOException {
+    public UnitHere(Path folder, Map<String, String> environment, String... flags) throws IOException {
         this.folder = folder;
         Path program = folder.resolve("bin/etcd");
         start = program;
@@ -91,23 +90,18 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
 
     @Override
     public ScriptResult run(Script script) throws InterruptedException {
-        return super.run(
-                new Script(
-                        """
-                        systemctl() {
-                          case "$*" in
-                          *--value*) echo "systemctl: unrecognized option '--value'" >&2; return 1 ;;
-                          *) cat '%1$s/show' ;;
-                          esac
-                        }
-                        """
-                                        .formatted(folder)
-                                + programs
-                                + "\n"
-                                + script.text(),
-                        script.parameters(),
-                        script.environment(),
-                        script.deadline()));
+        return super.run(new Script(
+                """
+                systemctl() {
+                  case "$*" in
+                  *--value*) echo "systemctl: unrecognized option '--value'" >&2; return 1 ;;
+                  *) cat '%1$s/show' ;;
+                  esac
+                }
+                """.formatted(folder) + programs + "\n" + script.text(),
+                script.parameters(),
+                script.environment(),
+                script.deadline()));
     }
 
     @Override

@@ -33,10 +33,8 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
      */
     record Owner(String user, String uid, String group, String gid) {}
 
-    private static final Pattern NAMED_LINE =
-            Pattern.compile("named \\S+ ([^/]+)/(.+?) +\\d+ \\S+ \\S+ (\".*)");
-    private static final Pattern NUMERIC_LINE =
-            Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ (\".*)");
+    private static final Pattern NAMED_LINE = Pattern.compile("named \\S+ ([^/]+)/(.+?) +\\d+ \\S+ \\S+ (\".*)");
+    private static final Pattern NUMERIC_LINE = Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ (\".*)");
 
     /**
      * An archive entry.
@@ -47,13 +45,11 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     record Entry(char type, int mode, long size, String name, String target) {}
 
     /** Matches the generic line that tar prints after the actual error. */
-    private static final Pattern TAR_EXIT_LINE =
-            Pattern.compile("exiting now|Exiting with failure status");
+    private static final Pattern TAR_EXIT_LINE = Pattern.compile("exiting now|Exiting with failure status");
 
     private static final Pattern LINE =
-            Pattern.compile(
-                    "([-a-zA-Z])([-rwxsStT]{9})\\S* +\\S+ +(\\d+) \\S+ \\S+ \"((?:[^\"\\\\]|\\\\.)*)\"/?"
-                            + "(?: (?:->|link to) \"((?:[^\"\\\\]|\\\\.)*)\")?");
+            Pattern.compile("([-a-zA-Z])([-rwxsStT]{9})\\S* +\\S+ +(\\d+) \\S+ \\S+ \"((?:[^\"\\\\]|\\\\.)*)\"/?"
+                    + "(?: (?:->|link to) \"((?:[^\"\\\\]|\\\\.)*)\")?");
     private static final Pattern ZIP_LINE =
             Pattern.compile("([-dl?])(\\S{6,9}) +\\S+ +\\S+ +(\\d+) +\\S+ +\\S+ +\\S+ +\\S+ (.*)");
 
@@ -87,7 +83,8 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
                             reply.ok()
                                     ? "it is empty"
                                     : reply.lines().stream()
-                                            .filter(line -> !TAR_EXIT_LINE.matcher(line).find())
+                                            .filter(line ->
+                                                    !TAR_EXIT_LINE.matcher(line).find())
                                             .reduce("", (_, last) -> last))
                     .evidence(reply.lastLines());
         }
@@ -104,13 +101,12 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
                 String name = zip ? found.group(4) : unquoted(found.group(4));
                 // Zips created on non-Unix systems record neither type nor mode.
                 char type = zip && name.endsWith("/") ? 'd' : found.group(1).charAt(0);
-                Entry entry =
-                        new Entry(
-                                type == '?' ? '-' : type,
-                                mode(found.group(2)),
-                                Long.parseLong(found.group(3)),
-                                normalize(name),
-                                zip || found.group(5) == null ? "" : unquoted(found.group(5)));
+                Entry entry = new Entry(
+                        type == '?' ? '-' : type,
+                        mode(found.group(2)),
+                        Long.parseLong(found.group(3)),
+                        normalize(name),
+                        zip || found.group(5) == null ? "" : unquoted(found.group(5)));
                 // Options such as --strip-components can leave the name empty.
                 if (!entry.name.isEmpty()) {
                     entries.add(entry);
@@ -120,8 +116,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
                 sha256 = line;
             }
         }
-        return new ArchiveListing(
-                List.copyOf(entries), sha256.split(" ", 2)[0], zip ? List.of() : owners(printed));
+        return new ArchiveListing(List.copyOf(entries), sha256.split(" ", 2)[0], zip ? List.of() : owners(printed));
     }
 
     /** Pairs the ids of the first listing with the names of the second, by entry. */
@@ -132,16 +127,17 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
                 .filter(Matcher::matches)
                 .forEach(line -> namesByEntry.put(line.group(3), line));
         Map<String, Owner> ownersByIds = new LinkedHashMap<>();
-        for (Matcher line :
-                printed.lines().map(NUMERIC_LINE::matcher).filter(Matcher::matches).toList()) {
+        for (Matcher line : printed.lines()
+                .map(NUMERIC_LINE::matcher)
+                .filter(Matcher::matches)
+                .toList()) {
             String uid = line.group(1);
             String gid = line.group(2);
             Matcher names = namesByEntry.get(line.group(3));
             if (names == null) {
                 ownersByIds.putIfAbsent(uid + ":" + gid, new Owner(uid, uid, gid, gid));
             } else {
-                ownersByIds.put(
-                        uid + ":" + gid, new Owner(names.group(1), uid, names.group(2), gid));
+                ownersByIds.put(uid + ":" + gid, new Owner(names.group(1), uid, names.group(2), gid));
             }
         }
         return List.copyOf(ownersByIds.values());
@@ -199,8 +195,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
             }
             if (entry.type == 'l' && entry.target.isEmpty()) {
                 return Optional.of(
-                        "has a symbolic link, whose target can only be checked in a tar archive:  "
-                                + entry.name);
+                        "has a symbolic link, whose target can only be checked in a tar archive:  " + entry.name);
             }
             if (entry.type == 'l') {
                 links.add(entry.name);
@@ -232,6 +227,9 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
 
     /** Returns the regular files, excluding hard links, in archive order. */
     List<String> files() {
-        return entries.stream().filter(entry -> entry.type == '-').map(Entry::name).toList();
+        return entries.stream()
+                .filter(entry -> entry.type == '-')
+                .map(Entry::name)
+                .toList();
     }
 }

@@ -8,38 +8,33 @@ import dev.rappel.modules.file.path.BackupScripts;
 final class ArchiveScripts {
     private ArchiveScripts() {}
 
-    private static final String NEEDS_UNZIP =
-            """
-            command -v unzip >/dev/null || { echo "a zip needs 'unzip', which is not installed" >&2; exit 127; }
-            """;
+    private static final String NEEDS_UNZIP = """
+        command -v unzip >/dev/null || { echo "a zip needs 'unzip', which is not installed" >&2; exit 127; }
+        """;
 
     /**
      * Lists a tar archive. The parameters are tar's arguments, starting with the archive. Names are
      * printed C-quoted and unsanitized, including any leading {@code /} or {@code ..}. The pass
      * that hashes the content also lists one entry per owner, with owner names.
      */
-    static final String LIST_TAR =
-            """
-            exec 4>&1
-            tar --numeric-owner --quoting-style=c --show-transformed-names -Ptvf "$@" || exit
-            { tar --quoting-style=c --show-transformed-names -xvvOf "$@" 2>&3 | sha256sum >&4; } 3>&1 |
-              sort -u -k 2,2 | sed 's/^/named /'
-            """;
+    static final String LIST_TAR = """
+        exec 4>&1
+        tar --numeric-owner --quoting-style=c --show-transformed-names -Ptvf "$@" || exit
+        { tar --quoting-style=c --show-transformed-names -xvvOf "$@" 2>&3 | sha256sum >&4; } 3>&1 |
+          sort -u -k 2,2 | sed 's/^/named /'
+        """;
 
     /** Lists a zip archive. unzip needs a UTF-8 locale to handle non-ASCII names. */
-    static final String LIST_ZIP =
-            NEEDS_UNZIP
-                    + """
-                    export LC_ALL=C.UTF-8
-                    unzip -Z -s "$@" || exit
-                    unzip -p "$@" | sha256sum
-                    """;
+    static final String LIST_ZIP = NEEDS_UNZIP + """
+        export LC_ALL=C.UTF-8
+        unzip -Z -s "$@" || exit
+        unzip -p "$@" | sha256sum
+        """;
 
     /** Tests whether the path $1 exists. */
-    static final String EXISTS =
-            """
-            [ -e "$1" ] || [ -L "$1" ]
-            """;
+    static final String EXISTS = """
+        [ -e "$1" ] || [ -L "$1" ]
+        """;
 
     /**
      * Inspects the destination. $1 directory, $2 owner or empty, $3 group or empty, $4 one {@code
@@ -50,102 +45,92 @@ final class ArchiveScripts {
      * size, mtime and name; for links also the target's type, the target and the name. Uses stat
      * where possible, because find is slow with many arguments.
      */
-    static final String INSPECT =
-            """
-            name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }
-            echo "creator $(name_of passwd "$(id -u)" "$(id -u)"):$(name_of group "$(id -g)" "$(id -g)")"
-            [ "$(id -u)" != 0 ] || echo "restored $(printf '%s' "$4" | while IFS=: read -r user uid group gid; do
-              printf '%s:%s/' "$(name_of passwd "$user" "$uid")" "$(name_of group "$group" "$gid")"
-            done)"
-            cd -- "$1" 2>/dev/null || { echo none; exit 0; }
-            [ ! -g . ] || echo "setgid $(name_of group "$(stat -c %g .)" "$(stat -c %g .)")"
-            [ ! -w . ] || echo writable
-            echo "at $(printf '%s' "$(pwd -P)" | base64 | tr -d '\\n')"
-            [ -z "$2" ] || echo "owner $(id -u -- "$2" 2>/dev/null || echo "$2")"
-            [ -z "$3" ] || echo "group $({ getent group "$3" || echo "::$3"; } | cut -d: -f3)"
-            shift 4
-            echo "there $(printf './%s\\0' "$@" |
-              xargs -0 -r stat --printf '%f\\0%u\\0%g\\0%s\\0%y\\0%n\\0' -- 2>/dev/null | base64 | tr -d '\\n')"
-            echo "links $(for f do [ ! -L "$f" ] || printf './%s\\0' "$f"; done |
-              xargs -0 -r sh -c 'find "$@" -maxdepth 0 -printf "%Y\\0%l\\0%p\\0"' sh | base64 | tr -d '\\n')"
-            """;
+    static final String INSPECT = """
+        name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }
+        echo "creator $(name_of passwd "$(id -u)" "$(id -u)"):$(name_of group "$(id -g)" "$(id -g)")"
+        [ "$(id -u)" != 0 ] || echo "restored $(printf '%s' "$4" | while IFS=: read -r user uid group gid; do
+          printf '%s:%s/' "$(name_of passwd "$user" "$uid")" "$(name_of group "$group" "$gid")"
+        done)"
+        cd -- "$1" 2>/dev/null || { echo none; exit 0; }
+        [ ! -g . ] || echo "setgid $(name_of group "$(stat -c %g .)" "$(stat -c %g .)")"
+        [ ! -w . ] || echo writable
+        echo "at $(printf '%s' "$(pwd -P)" | base64 | tr -d '\\n')"
+        [ -z "$2" ] || echo "owner $(id -u -- "$2" 2>/dev/null || echo "$2")"
+        [ -z "$3" ] || echo "group $({ getent group "$3" || echo "::$3"; } | cut -d: -f3)"
+        shift 4
+        echo "there $(printf './%s\\0' "$@" |
+          xargs -0 -r stat --printf '%f\\0%u\\0%g\\0%s\\0%y\\0%n\\0' -- 2>/dev/null | base64 | tr -d '\\n')"
+        echo "links $(for f do [ ! -L "$f" ] || printf './%s\\0' "$f"; done |
+          xargs -0 -r sh -c 'find "$@" -maxdepth 0 -printf "%Y\\0%l\\0%p\\0"' sh | base64 | tr -d '\\n')"
+        """;
 
     /** Hashes the concatenated files. $1 directory, then file names in it. */
-    static final String SUM =
-            """
-            cd -- "$1" || exit
-            shift
-            printf './%s\\0' "$@" | xargs -0 -r cat -- | sha256sum
-            """;
+    static final String SUM = """
+        cd -- "$1" || exit
+        shift
+        printf './%s\\0' "$@" | xargs -0 -r cat -- | sha256sum
+        """;
 
     /**
      * Backs up the entries to be overwritten. $1 directory, $2 backup name, then names of files and
      * links in it.
      */
-    static final String BACK_UP =
-            BackupScripts.FUNCTIONS
-                    + """
-                    folder=$1
-                    away "$2"
-                    shift 2
-                    umask 077
-                    cd -- "$folder" && printf './%s\\0' "$@" |
-                      tar --xattrs --xattrs-include='*' --no-recursion -cf "$kept.$$" --null -T - &&
-                      mv -f -T -- "$kept.$$" "$kept" || { rm -f -- "$kept.$$"; clear; exit 1; }
-                    """;
+    static final String BACK_UP = BackupScripts.FUNCTIONS + """
+        folder=$1
+        away "$2"
+        shift 2
+        umask 077
+        cd -- "$folder" && printf './%s\\0' "$@" |
+          tar --xattrs --xattrs-include='*' --no-recursion -cf "$kept.$$" --null -T - &&
+          mv -f -T -- "$kept.$$" "$kept" || { rm -f -- "$kept.$$"; clear; exit 1; }
+        """;
 
     /**
      * Extracts a tar archive. $1 directory, then tar's arguments, starting with the archive.
      * Existing directories keep their permissions, and symbolic links to directories are preserved.
      */
-    static final String UNTAR =
-            """
-            cd -- "$1" || exit
-            shift
-            tar --no-overwrite-dir --keep-directory-symlink -xpf "$@"
-            """;
+    static final String UNTAR = """
+        cd -- "$1" || exit
+        shift
+        tar --no-overwrite-dir --keep-directory-symlink -xpf "$@"
+        """;
 
     /** Like {@link #UNTAR}, for a zip archive. */
-    static final String UNZIP =
-            NEEDS_UNZIP
-                    + """
-                    cd -- "$1" || exit
-                    shift
-                    LC_ALL=C.UTF-8 unzip -oq "$@" >&2
-                    """;
+    static final String UNZIP = NEEDS_UNZIP + """
+        cd -- "$1" || exit
+        shift
+        LC_ALL=C.UTF-8 unzip -oq "$@" >&2
+        """;
 
     /**
      * Sets ownership and mode. $1 directory, $2 owner in chown's format or empty, $3 file mode or
      * empty, $4 directory mode, then names in the directory.
      */
-    static final String SET_PERMISSIONS =
-            """
-            cd -- "$1" || exit
-            owner=$2 mode=$3 folders=$4
-            shift 4
-            all() { printf './%s\\0' "$@"; }
-            [ -z "$owner" ] || all "$@" | xargs -0 -r chown -h -- "$owner" || exit
-            [ -z "$mode" ] || all "$@" | xargs -0 -r sh -c 'files=$0 folders=$1
-              shift
-              find "$@" -maxdepth 0 -type f -exec chmod -- "$files" {} + &&
-                find "$@" -maxdepth 0 -type d -exec chmod -- "$folders" {} +' "$mode" "$folders"
-            """;
+    static final String SET_PERMISSIONS = """
+        cd -- "$1" || exit
+        owner=$2 mode=$3 folders=$4
+        shift 4
+        all() { printf './%s\\0' "$@"; }
+        [ -z "$owner" ] || all "$@" | xargs -0 -r chown -h -- "$owner" || exit
+        [ -z "$mode" ] || all "$@" | xargs -0 -r sh -c 'files=$0 folders=$1
+          shift
+          find "$@" -maxdepth 0 -type f -exec chmod -- "$files" {} + &&
+            find "$@" -maxdepth 0 -type d -exec chmod -- "$folders" {} +' "$mode" "$folders"
+        """;
 
     /**
      * Rolls back an extraction. $1 directory, $2 backup name, then the newly created names,
      * children before parents. A directory that is not empty is kept.
      */
-    static final String ROLL_BACK =
-            BackupScripts.FUNCTIONS
-                    + """
-                    folder=$1
-                    search "$2"
-                    cd -- "$folder" 2>/dev/null || exit 0
-                    shift 2
-                    printf './%s\\0' "$@" | xargs -0 -r rm -fd -- 2>/dev/null
-                    if [ -e "$kept" ]; then
-                      tar --xattrs --xattrs-include='*' --no-overwrite-dir -xpf "$kept" && rm -f -- "$kept" || exit
-                      clear
-                    fi
-                    """;
+    static final String ROLL_BACK = BackupScripts.FUNCTIONS + """
+        folder=$1
+        search "$2"
+        cd -- "$folder" 2>/dev/null || exit 0
+        shift 2
+        printf './%s\\0' "$@" | xargs -0 -r rm -fd -- 2>/dev/null
+        if [ -e "$kept" ]; then
+          tar --xattrs --xattrs-include='*' --no-overwrite-dir -xpf "$kept" && rm -f -- "$kept" || exit
+          clear
+        fi
+        """;
 }

@@ -22,11 +22,10 @@ final class LocalShell {
         script.parameters().forEach(word -> command.add(((Value.Scalar) word).written()));
         try {
             Path out = Files.createTempFile("rappel", ".out");
-            ProcessBuilder builder =
-                    new ProcessBuilder(command)
-                            .redirectInput(Path.of("/dev/null").toFile())
-                            .redirectErrorStream(true)
-                            .redirectOutput(out.toFile());
+            ProcessBuilder builder = new ProcessBuilder(command)
+                    .redirectInput(Path.of("/dev/null").toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(out.toFile());
             builder.environment().put("LC_ALL", "C");
             Process process = builder.start();
             try {
@@ -35,8 +34,7 @@ final class LocalShell {
                             .why("it did not finish within " + script.deadline().toSeconds() + " s")
                             .help("increase the task's `deadline`");
                 }
-                return new ScriptResult(
-                        process.exitValue(), Files.readString(out, StandardCharsets.UTF_8), "");
+                return new ScriptResult(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8), "");
             } finally {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();

@@ -26,44 +26,43 @@ import java.util.stream.Stream;
 @MutuallyExclusive({"include", "exclude"})
 public record UnarchiveArguments(
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc(
-                        "A local archive: a tar with any compression that the host's tar supports, or a zip, recognized by its extension.")
-                @ExampleValue("files/app-7.tar.gz")
-                Optional<String> src,
-        @Doc(
-                        "The absolute path of an archive on the host. Equivalent to Ansible's `src` with `remote_src: true`.")
-                @ExampleValue("/opt/app-7.tar.gz")
-                Optional<String> hostSrc,
-        @Doc("The absolute path of the destination directory, which must exist.")
-                @ExampleValue("/opt/app")
-                String dest,
-        @Doc("A path on the host; if it exists, the task is skipped.")
-                @ExampleValue("/opt/app/bin/appd")
-                Optional<String> creates,
-        @Doc("The owner of the extracted files. Default: as recorded in the archive.")
-                @ExampleValue("app")
-                Optional<String> owner,
-        @Doc("The group of the extracted files. Default: as recorded in the archive.")
-                @ExampleValue("app")
-                Optional<String> group,
-        @Doc(
-                        "The permission bits of the extracted files. New directories also get execute permission wherever they are readable. Default: as recorded in the archive.")
-                @ExampleValue("\"0644\"")
-                Optional<FileMode> mode,
-        @Doc("If set, only these entries are extracted.")
-                @DefaultValue("[]")
-                @ExampleValue("[app-7/bin]")
-                List<String> include,
+        @Doc("A local archive: a tar with any compression that the host's tar supports, or a zip, recognized by its"
+                + " extension.")
+        @ExampleValue("files/app-7.tar.gz")
+        Optional<String> src,
+
+        @Doc("The absolute path of an archive on the host. Equivalent to Ansible's `src` with `remote_src: true`.")
+        @ExampleValue("/opt/app-7.tar.gz")
+        Optional<String> hostSrc,
+
+        @Doc("The absolute path of the destination directory, which must exist.") @ExampleValue("/opt/app")
+        String dest,
+
+        @Doc("A path on the host; if it exists, the task is skipped.") @ExampleValue("/opt/app/bin/appd")
+        Optional<String> creates,
+
+        @Doc("The owner of the extracted files. Default: as recorded in the archive.") @ExampleValue("app")
+        Optional<String> owner,
+
+        @Doc("The group of the extracted files. Default: as recorded in the archive.") @ExampleValue("app")
+        Optional<String> group,
+
+        @Doc("The permission bits of the extracted files. New directories also get execute permission wherever they"
+                + " are readable. Default: as recorded in the archive.")
+        @ExampleValue("\"0644\"")
+        Optional<FileMode> mode,
+
+        @Doc("If set, only these entries are extracted.") @DefaultValue("[]") @ExampleValue("[app-7/bin]")
+        List<String> include,
+
         @Doc("Entries to skip.") @DefaultValue("[]") @ExampleValue("[app-7/doc]")
-                List<String> exclude,
-        @Doc("Additional options for tar.")
-                @DefaultValue("[]")
-                @ExampleValue("[--strip-components=1]")
-                List<String> extraOpts,
-        @Doc("The time limit for each inspection and for the extraction.")
-                @DefaultValue("30m")
-                @ExampleValue("2h")
-                Duration deadline) {
+        List<String> exclude,
+
+        @Doc("Additional options for tar.") @DefaultValue("[]") @ExampleValue("[--strip-components=1]")
+        List<String> extraOpts,
+
+        @Doc("The time limit for each inspection and for the extraction.") @DefaultValue("30m") @ExampleValue("2h")
+        Duration deadline) {
 
     public UnarchiveArguments {
         new FileOwnership(owner, group, mode);
@@ -71,12 +70,12 @@ public record UnarchiveArguments(
         creates.ifPresent(path -> HostPath.of("creates", path));
         if (hostSrc.filter(path -> path.contains("://")).isPresent()) {
             throw new IllegalArgumentException(
-                    "`src` cannot be a URL: download the archive first with `get_url: {url: …, dest: /opt/app.tar.gz}` and use that path");
+                    "`src` cannot be a URL: download the archive first with `get_url: {url: …, dest: /opt/app.tar.gz}`"
+                            + " and use that path");
         }
         hostSrc.ifPresent(path -> HostPath.of("src", path));
         if (isZip(src.or(() -> hostSrc)) && !extraOpts.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "`extra_opts` is only valid for tar archives, and this is a zip");
+            throw new IllegalArgumentException("`extra_opts` is only valid for tar archives, and this is a zip");
         }
         if (!deadline.isPositive()) {
             throw new IllegalArgumentException("`deadline` must be greater than 0");
@@ -125,16 +124,14 @@ public record UnarchiveArguments(
 
     /** Creates a script with the task's deadline and the given parameters. */
     Script script(String text, List<String> first, List<String> more) {
-        List<Value> arguments =
-                Stream.concat(first.stream(), more.stream()).<Value>map(Value.Text::new).toList();
+        List<Value> arguments = Stream.concat(first.stream(), more.stream())
+                .<Value>map(Value.Text::new)
+                .toList();
         return new Script(text, arguments, new LinkedHashMap<>(), deadline);
     }
 
     /** Returns the script that lists the archive at this path. */
     Script listing(String path) {
-        return script(
-                isZip() ? ArchiveScripts.LIST_ZIP : ArchiveScripts.LIST_TAR,
-                List.of(path),
-                selectionArguments());
+        return script(isZip() ? ArchiveScripts.LIST_ZIP : ArchiveScripts.LIST_TAR, List.of(path), selectionArguments());
     }
 }

@@ -35,29 +35,21 @@ import java.util.stream.Collectors;
 
 /** Extracts an archive into a directory. */
 public final class UnarchiveModule implements Module<UnarchiveArguments, UnpackedState> {
-    public static final ModuleSpec<UnarchiveArguments> SPEC =
-            ModuleSpec.of(
-                            "unarchive",
-                            UnarchiveArguments.class,
-                            """
-                            Extracts an archive into a directory on the host if any of its files is missing or \
-                            differs. Existing directories keep their permissions. Replaced files are kept \
-                            until the run ends, so the change can be rolled back. An archive with an entry \
-                            outside the directory is rejected.\
-                            """,
-                            """
-                            - name: Extract the release
-                              unarchive:
-                                src: files/app-7.tar.gz
-                                dest: /opt/app
-                                extra_opts: [--strip-components=1]
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "dest",
-                                    ValueType.Simple.TEXT,
-                                    "The destination directory on the host."));
+    public static final ModuleSpec<UnarchiveArguments> SPEC = ModuleSpec.of(
+                    "unarchive", UnarchiveArguments.class, """
+                    Extracts an archive into a directory on the host if any of its files is missing or \
+                    differs. Existing directories keep their permissions. Replaced files are kept \
+                    until the run ends, so the change can be rolled back. An archive with an entry \
+                    outside the directory is rejected.\
+                    """, """
+                    - name: Extract the release
+                      unarchive:
+                        src: files/app-7.tar.gz
+                        dest: /opt/app
+                        extra_opts: [--strip-components=1]
+                      become: true
+                    """)
+            .results(new DeclaredOutput("dest", ValueType.Simple.TEXT, "The destination directory on the host."));
 
     @Override
     public ModuleSpec<UnarchiveArguments> spec() {
@@ -93,57 +85,51 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
             archive = ArchiveListing.of(args, listed);
         }
         List<String> directory = List.of(args.dest());
-        UnpackedState seen =
-                UnpackedState.read(
-                        archive,
-                        host.run(
-                                args.script(
-                                        ArchiveScripts.INSPECT,
-                                        List.of(
-                                                args.dest(),
-                                                args.owner().orElse(""),
-                                                args.group().orElse(""),
-                                                UnpackedOwnership.query(archive)),
-                                        archive.names())));
+        UnpackedState seen = UnpackedState.read(
+                archive,
+                host.run(args.script(
+                        ArchiveScripts.INSPECT,
+                        List.of(
+                                args.dest(),
+                                args.owner().orElse(""),
+                                args.group().orElse(""),
+                                UnpackedOwnership.query(archive)),
+                        archive.names())));
         return seen.folder().isPresent() && seen.metadataMatches(args)
-                ? seen.comparedTo(
-                        host.run(args.script(ArchiveScripts.SUM, directory, archive.files())))
+                ? seen.comparedTo(host.run(args.script(ArchiveScripts.SUM, directory, archive.files())))
                 : seen;
     }
 
     private static boolean exists(HostAccess host, UnarchiveArguments args, String path)
             throws Failure, InterruptedException {
-        return host.run(args.script(ArchiveScripts.EXISTS, List.of(path), List.of())).ok();
+        return host.run(args.script(ArchiveScripts.EXISTS, List.of(path), List.of()))
+                .ok();
     }
 
     /** If an earlier task creates the destination, all entries are new. */
     @Override
-    public UnpackedState predict(
-            UnpackedState observed, ModuleCall<UnarchiveArguments> call, List<Act> earlier) {
+    public UnpackedState predict(UnpackedState observed, ModuleCall<UnarchiveArguments> call, List<Act> earlier) {
         HostPath directory = call.args().directory();
-        List<FileEffect.DirectoryCreated> made =
-                earlier.stream()
-                        .flatMap(act -> act.effects(FileEffect.DirectoryCreated.class))
-                        .filter(effect -> effect.path().isIn(directory))
-                        .toList();
-        Optional<String> inheritedGroup =
-                made.stream()
-                        .filter(effect -> effect.path().equals(directory))
-                        .map(FileEffect.DirectoryCreated::rights)
-                        .filter(NearestParent::isSetgid)
-                        .map(PathEntry.Owned::group)
-                        .findFirst();
-        UnpackedState state =
-                observed.folder().isEmpty() && !made.isEmpty()
-                        ? new UnpackedState(
-                                observed.archive(),
-                                Optional.of(directory),
-                                true,
-                                Map.of(),
-                                false,
-                                false,
-                                observed.ownership().inheriting(inheritedGroup))
-                        : observed;
+        List<FileEffect.DirectoryCreated> made = earlier.stream()
+                .flatMap(act -> act.effects(FileEffect.DirectoryCreated.class))
+                .filter(effect -> effect.path().isIn(directory))
+                .toList();
+        Optional<String> inheritedGroup = made.stream()
+                .filter(effect -> effect.path().equals(directory))
+                .map(FileEffect.DirectoryCreated::rights)
+                .filter(NearestParent::isSetgid)
+                .map(PathEntry.Owned::group)
+                .findFirst();
+        UnpackedState state = observed.folder().isEmpty() && !made.isEmpty()
+                ? new UnpackedState(
+                        observed.archive(),
+                        Optional.of(directory),
+                        true,
+                        Map.of(),
+                        false,
+                        false,
+                        observed.ownership().inheriting(inheritedGroup))
+                : observed;
         Set<HostPath> paths = state.paths().collect(Collectors.toSet());
         return earlier.stream().anyMatch(act -> touches(act, paths)) ? state.decidedLater() : state;
     }
@@ -151,11 +137,9 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     private static boolean touches(Act act, Set<HostPath> paths) {
         return act.kind().changes()
                 && (paths.stream()
-                                .anyMatch(path ->
-                                        path.text().equals(act.place())
-                                                || (act.kind() == Act.Kind.REMOVE
-                                                        && path.text()
-                                                                .startsWith(act.place() + "/")))
+                                .anyMatch(path -> path.text().equals(act.place())
+                                        || (act.kind() == Act.Kind.REMOVE
+                                                && path.text().startsWith(act.place() + "/")))
                         || act.effects(FileEffect.Unpacked.class)
                                 .anyMatch(archive -> paths.stream().anyMatch(archive::brings)));
     }
@@ -186,31 +170,25 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         }
         if (!state.writable()) {
             return new Change.Blocked<>(
-                    "the task's user may not write to " + args.dest(),
-                    "add `become: true` to the task");
+                    "the task's user may not write to " + args.dest(), "add `become: true` to the task");
         }
         long replaced = state.replaced().size();
         long fresh =
                 state.archive().entries().stream().filter(e -> e.type() != 'd').count() - replaced;
-        String description =
-                "unpacks %s: %s new, %s replaced"
-                                .formatted(args.archive(), fresh, replaced)
-                                .replace(" 0 new,", "")
-                                .replace(", 0 replaced", "")
-                        + ", "
-                        + state.ownership().describe(args);
+        String description = "unpacks %s: %s new, %s replaced"
+                        .formatted(args.archive(), fresh, replaced)
+                        .replace(" 0 new,", "")
+                        .replace(", 0 replaced", "")
+                + ", "
+                + state.ownership().describe(args);
         return new Change.Some<>(
-                List.of(
-                        Act.quiet(
-                                        Act.Kind.CHANGE,
-                                        args.dest(),
-                                        description,
-                                        steps(state, call).toArray(Step[]::new))
-                                .having(
-                                        List.of(
-                                                new FileEffect.Unpacked(
-                                                        state.folder().orElseThrow(),
-                                                        Set.copyOf(state.unpackedNames()))))),
+                List.of(Act.quiet(
+                                Act.Kind.CHANGE,
+                                args.dest(),
+                                description,
+                                steps(state, call).toArray(Step[]::new))
+                        .having(List.of(new FileEffect.Unpacked(
+                                state.folder().orElseThrow(), Set.copyOf(state.unpackedNames()))))),
                 state.unpacked(),
                 Set.of());
     }
@@ -222,10 +200,8 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     private static HostPath place(UnpackedState before, UnarchiveArguments args) {
         String change = args + before.archive().sha256() + new TreeMap<>(before.there());
         return args.directory()
-                .in(
-                        ".rappel-archive-"
-                                + Sha256.of(change.getBytes(StandardCharsets.UTF_8))
-                                        .substring(0, 12));
+                .in(".rappel-archive-"
+                        + Sha256.of(change.getBytes(StandardCharsets.UTF_8)).substring(0, 12));
     }
 
     private static List<Step> steps(UnpackedState state, ModuleCall<UnarchiveArguments> call) {
@@ -234,59 +210,47 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         HostPath place = place(state, args);
         List<Step> steps = new ArrayList<>();
         if (!state.replaced().isEmpty()) {
-            steps.add(
-                    new Step.Run(
-                            args.script(
-                                    ArchiveScripts.BACK_UP,
-                                    List.of(dest, place.before().text()),
-                                    state.replaced())));
+            steps.add(new Step.Run(args.script(
+                    ArchiveScripts.BACK_UP, List.of(dest, place.before().text()), state.replaced())));
         }
         sent(call)
                 .map(file -> new Upload(file, place.text(), "600", Optional.empty(), true))
                 .ifPresent(upload -> steps.add(new Step.Put(upload)));
-        steps.add(
-                new Step.Run(
-                        args.script(
-                                args.isZip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR,
-                                List.of(dest, args.hostSrc().orElse(place.text())),
-                                args.selectionArguments())));
+        steps.add(new Step.Run(args.script(
+                args.isZip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR,
+                List.of(dest, args.hostSrc().orElse(place.text())),
+                args.selectionArguments())));
         if (args.overridesPermissions()) {
-            steps.add(
-                    new Step.Run(
-                            args.script(
-                                    ArchiveScripts.SET_PERMISSIONS,
-                                    List.of(
-                                            dest,
-                                            args.owner().orElse("")
-                                                    + args.group().map(g -> ":" + g).orElse(""),
-                                            args.mode()
-                                                    .map(m -> PathChangeSteps.octal(m.bits()))
-                                                    .orElse(""),
-                                            args.mode()
-                                                    .map(m -> m.bits() | (m.bits() & 0444) >> 2)
-                                                    .map(PathChangeSteps::octal)
-                                                    .orElse("")),
-                                    state.unpackedNames())));
+            steps.add(new Step.Run(args.script(
+                    ArchiveScripts.SET_PERMISSIONS,
+                    List.of(
+                            dest,
+                            args.owner().orElse("")
+                                    + args.group().map(g -> ":" + g).orElse(""),
+                            args.mode()
+                                    .map(m -> PathChangeSteps.octal(m.bits()))
+                                    .orElse(""),
+                            args.mode()
+                                    .map(m -> m.bits() | (m.bits() & 0444) >> 2)
+                                    .map(PathChangeSteps::octal)
+                                    .orElse("")),
+                    state.unpackedNames())));
         }
         steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()));
         return steps;
     }
 
     @Override
-    public Undo undo(
-            UnpackedState before,
-            ModuleCall<UnarchiveArguments> call,
-            Change.Some<UnpackedState> change) {
+    public Undo undo(UnpackedState before, ModuleCall<UnarchiveArguments> call, Change.Some<UnpackedState> change) {
         UnarchiveArguments args = call.args();
         HostPath place = place(before, args);
         return new Undo.Steps(
                 List.of(
                         PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()),
-                        new Step.Run(
-                                args.script(
-                                        ArchiveScripts.ROLL_BACK,
-                                        List.of(args.dest(), place.before().text()),
-                                        before.fresh().reversed()))),
+                        new Step.Run(args.script(
+                                ArchiveScripts.ROLL_BACK,
+                                List.of(args.dest(), place.before().text()),
+                                before.fresh().reversed()))),
                 List.of(),
                 List.of(PathChangeSteps.forget(place)));
     }

@@ -25,9 +25,7 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
     /** The archive's owners as a parameter of {@link ArchiveScripts#INSPECT}. */
     static String query(ArchiveListing archive) {
         return archive.owners().stream()
-                .map(owner ->
-                        String.join(":", owner.user(), owner.uid(), owner.group(), owner.gid())
-                                + "\n")
+                .map(owner -> String.join(":", owner.user(), owner.uid(), owner.group(), owner.gid()) + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -46,22 +44,19 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
 
     /** Applies the group of a setgid destination. */
     UnpackedOwnership inheriting(Optional<String> group) {
-        return new UnpackedOwnership(
-                new Names(creator.user(), group.orElse(creator.group())), restored);
+        return new UnpackedOwnership(new Names(creator.user(), group.orElse(creator.group())), restored);
     }
 
     /** Returns each {@code owner:group} that the files will have. */
     String describe(UnarchiveArguments args) {
-        boolean restores =
-                !restored.isEmpty()
-                        && !args.extraOpts().contains("--no-same-owner")
-                        && !args.extraOpts().contains("-o");
+        boolean restores = !restored.isEmpty()
+                && !args.extraOpts().contains("--no-same-owner")
+                && !args.extraOpts().contains("-o");
         return (restores ? restored : List.of(creator))
                 .stream()
-                        .map(names ->
-                                args.owner().orElse(names.user())
-                                        + ":"
-                                        + args.group().orElse(names.group()))
+                        .map(names -> args.owner().orElse(names.user())
+                                + ":"
+                                + args.group().orElse(names.group()))
                         .distinct()
                         .collect(Collectors.joining(" and "));
     }

@@ -38,26 +38,12 @@ record UnpackedState(
         boolean later,
         UnpackedOwnership ownership) {
     /** There is nothing to extract. */
-    static final UnpackedState NOT_NEEDED =
-            new UnpackedState(
-                    ArchiveListing.EMPTY,
-                    Optional.empty(),
-                    false,
-                    Map.of(),
-                    true,
-                    false,
-                    UnpackedOwnership.UNKNOWN);
+    static final UnpackedState NOT_NEEDED = new UnpackedState(
+            ArchiveListing.EMPTY, Optional.empty(), false, Map.of(), true, false, UnpackedOwnership.UNKNOWN);
 
     /** The archive is not on the host. */
-    static final UnpackedState NO_ARCHIVE =
-            new UnpackedState(
-                    ArchiveListing.EMPTY,
-                    Optional.empty(),
-                    false,
-                    Map.of(),
-                    false,
-                    false,
-                    UnpackedOwnership.UNKNOWN);
+    static final UnpackedState NO_ARCHIVE = new UnpackedState(
+            ArchiveListing.EMPTY, Optional.empty(), false, Map.of(), false, false, UnpackedOwnership.UNKNOWN);
 
     private static final int TYPE = 0170000;
     private static final int FILE = 0100000;
@@ -76,13 +62,7 @@ record UnpackedState(
      * @param target the target, if it is a link
      * @param isFolder whether it is a directory or a link to one
      */
-    record Present(
-            int mode,
-            String changed,
-            boolean owned,
-            long size,
-            Optional<String> target,
-            boolean isFolder) {}
+    record Present(int mode, String changed, boolean owned, long size, Optional<String> target, boolean isFolder) {}
 
     /** Parses the output of {@link ArchiveScripts#INSPECT}. */
     static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
@@ -93,13 +73,7 @@ record UnpackedState(
         }
         if (output.containsKey("none")) {
             return new UnpackedState(
-                    archive,
-                    Optional.empty(),
-                    false,
-                    Map.of(),
-                    false,
-                    false,
-                    UnpackedOwnership.parse(output));
+                    archive, Optional.empty(), false, Map.of(), false, false, UnpackedOwnership.parse(output));
         }
         if (!output.containsKey("links")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot inspect the destination directory")
@@ -108,23 +82,21 @@ record UnpackedState(
         }
         Map<String, String[]> links = named(decoded(output, "links"), 3);
         Map<String, Present> there = new HashMap<>();
-        named(decoded(output, "there"), 6)
-                .forEach((name, found) -> {
-                    int mode = Integer.parseInt(found[0], 16);
-                    Optional<String[]> link = Optional.ofNullable(links.get(name));
-                    there.put(
-                            name,
-                            new Present(
-                                    mode,
-                                    found[4],
-                                    output.getOrDefault("owner", found[1]).equals(found[1])
-                                            && output.getOrDefault("group", found[2])
-                                                    .equals(found[2]),
-                                    Long.parseLong(found[3]),
-                                    link.map(words -> words[1]),
-                                    (mode & TYPE) == DIRECTORY
-                                            || link.filter(l -> l[0].equals("d")).isPresent()));
-                });
+        named(decoded(output, "there"), 6).forEach((name, found) -> {
+            int mode = Integer.parseInt(found[0], 16);
+            Optional<String[]> link = Optional.ofNullable(links.get(name));
+            there.put(
+                    name,
+                    new Present(
+                            mode,
+                            found[4],
+                            output.getOrDefault("owner", found[1]).equals(found[1])
+                                    && output.getOrDefault("group", found[2]).equals(found[2]),
+                            Long.parseLong(found[3]),
+                            link.map(words -> words[1]),
+                            (mode & TYPE) == DIRECTORY
+                                    || link.filter(l -> l[0].equals("d")).isPresent()));
+        });
         return new UnpackedState(
                 archive,
                 Optional.of(new HostPath(decoded(output, "at"))),
@@ -149,8 +121,7 @@ record UnpackedState(
     }
 
     private static String decoded(Map<String, String> output, String word) {
-        return new String(
-                Base64.getDecoder().decode(output.getOrDefault(word, "")), StandardCharsets.UTF_8);
+        return new String(Base64.getDecoder().decode(output.getOrDefault(word, "")), StandardCharsets.UTF_8);
     }
 
     /** Returns this state updated with the output of {@link ArchiveScripts#SUM}. */
@@ -188,10 +159,7 @@ record UnpackedState(
             case 'd' -> found.isFolder;
             case 'l' -> found.target.equals(Optional.of(entry.target()));
             case '-' ->
-                    found.owned
-                            && (found.mode & TYPE) == FILE
-                            && found.size == entry.size()
-                            && hasMode(found, entry, args);
+                found.owned && (found.mode & TYPE) == FILE && found.size == entry.size() && hasMode(found, entry, args);
             default -> found.owned;
         };
     }
@@ -227,41 +195,31 @@ record UnpackedState(
     Optional<FileOwnership.Obstacle> obstacle(UnarchiveArguments args) {
         Optional<String> bad = archive.obstacle();
         if (bad.isPresent()) {
-            return Optional.of(
-                    new FileOwnership.Obstacle(
-                            args.archive() + " " + bad.get(),
-                            "skip the entry with `exclude`, or rebuild the archive",
-                            Change.Lifted.NEVER));
+            return Optional.of(new FileOwnership.Obstacle(
+                    args.archive() + " " + bad.get(),
+                    "skip the entry with `exclude`, or rebuild the archive",
+                    Change.Lifted.NEVER));
         }
         if (later) {
             return Optional.of(FileOwnership.unpredictable(args.directory()));
         }
         if (folder.isEmpty()) {
-            return Optional.of(
-                    new FileOwnership.Obstacle(
-                            "there is no directory " + args.dest(),
-                            "create it first: `file: {path: "
-                                    + args.dest()
-                                    + ", state: directory}`",
-                            Change.Lifted.BY_PROGRAMS));
+            return Optional.of(new FileOwnership.Obstacle(
+                    "there is no directory " + args.dest(),
+                    "create it first: `file: {path: " + args.dest() + ", state: directory}`",
+                    Change.Lifted.BY_PROGRAMS));
         }
-        Set<String> directories =
-                archive.names().stream()
-                        .flatMap(name -> ArchiveListing.above(name).stream())
-                        .collect(Collectors.toSet());
-        archive.entries().stream()
-                .filter(e -> e.type() == 'd')
-                .forEach(e -> directories.add(e.name()));
+        Set<String> directories = archive.names().stream()
+                .flatMap(name -> ArchiveListing.above(name).stream())
+                .collect(Collectors.toSet());
+        archive.entries().stream().filter(e -> e.type() == 'd').forEach(e -> directories.add(e.name()));
         for (Map.Entry<String, Present> entry : there.entrySet()) {
-            Optional<String> why =
-                    conflict(
-                            entry.getKey(), entry.getValue(), directories.contains(entry.getKey()));
+            Optional<String> why = conflict(entry.getKey(), entry.getValue(), directories.contains(entry.getKey()));
             if (why.isPresent()) {
-                return Optional.of(
-                        new FileOwnership.Obstacle(
-                                args.dest() + "/" + entry.getKey() + " is " + why.get(),
-                                "remove it first, or choose another `dest`",
-                                Change.Lifted.BY_PROGRAMS));
+                return Optional.of(new FileOwnership.Obstacle(
+                        args.dest() + "/" + entry.getKey() + " is " + why.get(),
+                        "remove it first, or choose another `dest`",
+                        Change.Lifted.BY_PROGRAMS));
             }
         }
         return Optional.empty();
@@ -278,9 +236,6 @@ record UnpackedState(
         return found.target
                 .filter(target -> isFolder)
                 .filter(target -> !real.in(name).parent().leadsTo(target).isIn(real))
-                .map(target ->
-                        "a link to "
-                                + target
-                                + ", through which the archive would write outside `dest`");
+                .map(target -> "a link to " + target + ", through which the archive would write outside `dest`");
     }
 }

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
  * @param url the URL of a checksum file; empty if the hash is given directly
  */
 record DownloadChecksum(String algorithm, String hash, String url) {
-    private static final Pattern SYNTAX =
-            Pattern.compile("(?i)(md5|sha(?:1|224|256|384|512)):(?:([0-9a-f]+)|(\\S+))");
+    private static final Pattern SYNTAX = Pattern.compile("(?i)(md5|sha(?:1|224|256|384|512)):(?:([0-9a-f]+)|(\\S+))");
 
     /** Parses {@code ALGORITHM:HASH} or {@code ALGORITHM:URL}; returns empty if invalid. */
     static Optional<DownloadChecksum> parse(String written) {

@@ -25,104 +25,98 @@ final class DownloadScripts {
      * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code
      * sha256sum}, {@code sha256sum --tag} or {@code openssl dgst}, or from a bare hash.
      */
-    private static final String FUNCTIONS =
-            """
-            get() {
-              if command -v curl >/dev/null; then
-                printf '%s' "$curl" | curl -fsSLg -K -
-              elif command -v wget >/dev/null; then
-                printf '%s' "$wget" >"$1" &&
-                  printf '%s\\n' "$url" | wget -nv --tries=1 --config="$1" -O - -i -
-              else
-                echo "this host has neither curl nor wget: install one of them, or send the file with 'copy'" >&2
-                return 127
-              fi
-            }
-            published() {
-              tr -d '\\r' | {
-                alone=
-                while read -r hash name || [ -n "$hash" ]; do
-                  line="$hash $name"
-                  case $line in *"("*")"*=*)
-                    tag=${line%%"("*}
-                    case $2/${tag% } in
-                    md5/MD5 | sha1/SHA1 | "$2/SHA${2#sha}" | "$2/SHA2-${2#sha}")
-                      hash=${line##*[= ]} name=${line#*"("} name=${name%")"*} ;;
-                    esac ;;
-                  esac
-                  name=${name#"*"}
-                  case $hash in '' | *[!0-9a-fA-F]*) continue ;; esac
-                  [ -n "$name" ] || alone=$hash
-                  [ "${name#./}" != "$1" ] || { alone=$hash; break; }
-                done
-                printf '%s\\n' "$alone"
-              } | tr A-F a-f
-            }
-            """;
+    private static final String FUNCTIONS = """
+        get() {
+          if command -v curl >/dev/null; then
+            printf '%s' "$curl" | curl -fsSLg -K -
+          elif command -v wget >/dev/null; then
+            printf '%s' "$wget" >"$1" &&
+              printf '%s\\n' "$url" | wget -nv --tries=1 --config="$1" -O - -i -
+          else
+            echo "this host has neither curl nor wget: install one of them, or send the file with 'copy'" >&2
+            return 127
+          fi
+        }
+        published() {
+          tr -d '\\r' | {
+            alone=
+            while read -r hash name || [ -n "$hash" ]; do
+              line="$hash $name"
+              case $line in *"("*")"*=*)
+                tag=${line%%"("*}
+                case $2/${tag% } in
+                md5/MD5 | sha1/SHA1 | "$2/SHA${2#sha}" | "$2/SHA2-${2#sha}")
+                  hash=${line##*[= ]} name=${line#*"("} name=${name%")"*} ;;
+                esac ;;
+              esac
+              name=${name#"*"}
+              case $hash in '' | *[!0-9a-fA-F]*) continue ;; esac
+              [ -n "$name" ] || alone=$hash
+              [ "${name#./}" != "$1" ] || { alone=$hash; break; }
+            done
+            printf '%s\\n' "$alone"
+          } | tr A-F a-f
+        }
+        """;
 
     /**
      * Appended to a {@code PathQuery} script; reports whether the existing file matches the
      * checksum. $1 algorithm, $2 hash or empty, $3 the file name on the server, and for the
      * checksum file $4 a curl config, $5 a wgetrc and $6 its URL.
      */
-    private static final String CHECK =
-            """
-            shift 10
-            sum=$2 curl=$4 wget=$5 url=$6
-            if [ -n "$h" ]; then
-              if [ -z "$sum" ] && rc=$(mktemp); then
-                sum=$(get "$rc" 2>/dev/null | published "$3" "$1")
-                rm -f -- "$rc"
-              fi
-              [ "$1" = sha256 ] || h=$("$1sum" <"$p")
-              [ -z "$sum" ] || [ "$sum" != "${h%% *}" ] || echo genuine
-            fi
-            """;
+    private static final String CHECK = """
+        shift 10
+        sum=$2 curl=$4 wget=$5 url=$6
+        if [ -n "$h" ]; then
+          if [ -z "$sum" ] && rc=$(mktemp); then
+            sum=$(get "$rc" 2>/dev/null | published "$3" "$1")
+            rm -f -- "$rc"
+          fi
+          [ "$1" = sha256 ] || h=$("$1sum" <"$p")
+          [ -z "$sum" ] || [ "$sum" != "${h%% *}" ] || echo genuine
+        fi
+        """;
 
     /**
      * $1 to $6 as for {@link #CHECK}. For the download: $7 a curl config, $8 a wgetrc, $9 URL, $10
      * temporary path, $11 destination, $12 mode, $13 uid:gid or empty.
      */
-    private static final String FETCH =
-            """
-            algorithm=$1 want=$2 name=$3 curl=$4 wget=$5 url=$6
-            shift 6
-            part=$4 dest=$5
-            clean() { rm -f -- "$part" "$part.rc"; }
-            fail() { clean; echo "$1" >&2; exit 1; }
-            clean
-            umask 077
-            if [ -n "$url" ]; then
-              want=$(get "$part.rc") || { rc=$?; clean; exit $rc; }
-              want=$(printf '%s\\n' "$want" | published "$name" "$algorithm")
-              [ -n "$want" ] || fail "the file that 'checksum' names has no hash of $name"
-            fi
-            curl=$1 wget=$2 url=$3
-            get "$part.rc" >"$part" || { rc=$?; clean; exit $rc; }
-            sum=$(sha256sum <"$part") || exit
-            sum=${sum%% *} is=$sum
-            if [ "$algorithm" != sha256 ]; then
-              is=$("${algorithm}sum" <"$part") || exit
-              is=${is%% *}
-            fi
-            [ "${want:-$is}" = "$is" ] || fail "the server gave a file with the $algorithm $is, not $want"
-            { [ -z "$7" ] || chown -- "$7" "$part"; } && chmod -- "$6" "$part" || exit
-            # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
-            sync -d -- "$part" 2>/dev/null || :
-            rm -f -- "$part.rc"
-            set -- "$part" "$dest"
-            """
-                    + PathChangeSteps.MOVE
-                    + """
-                    echo "$sum"
-                    """;
+    private static final String FETCH = """
+        algorithm=$1 want=$2 name=$3 curl=$4 wget=$5 url=$6
+        shift 6
+        part=$4 dest=$5
+        clean() { rm -f -- "$part" "$part.rc"; }
+        fail() { clean; echo "$1" >&2; exit 1; }
+        clean
+        umask 077
+        if [ -n "$url" ]; then
+          want=$(get "$part.rc") || { rc=$?; clean; exit $rc; }
+          want=$(printf '%s\\n' "$want" | published "$name" "$algorithm")
+          [ -n "$want" ] || fail "the file that 'checksum' names has no hash of $name"
+        fi
+        curl=$1 wget=$2 url=$3
+        get "$part.rc" >"$part" || { rc=$?; clean; exit $rc; }
+        sum=$(sha256sum <"$part") || exit
+        sum=${sum%% *} is=$sum
+        if [ "$algorithm" != sha256 ]; then
+          is=$("${algorithm}sum" <"$part") || exit
+          is=${is%% *}
+        fi
+        [ "${want:-$is}" = "$is" ] || fail "the server gave a file with the $algorithm $is, not $want"
+        { [ -z "$7" ] || chown -- "$7" "$part"; } && chmod -- "$6" "$part" || exit
+        # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
+        sync -d -- "$part" 2>/dev/null || :
+        rm -f -- "$part.rc"
+        set -- "$part" "$dest"
+        """ + PathChangeSteps.MOVE + """
+        echo "$sum"
+        """;
 
     /** Extends a path query with a checksum test, whose result is the last line of output. */
     static Script check(Script query, ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
         List<Value> parameters = new ArrayList<>(query.parameters());
         parameters.addAll(checksumParameters(call, checksum));
-        return new Script(
-                query.text() + FUNCTIONS + CHECK, parameters, environment(call), query.deadline());
+        return new Script(query.text() + FUNCTIONS + CHECK, parameters, environment(call), query.deadline());
     }
 
     /** Whether the output of {@link #check} reports a matching checksum. */
@@ -135,15 +129,10 @@ final class DownloadScripts {
      * SHA-256.
      */
     static Script fetch(
-            ModuleCall<GetUrlArguments> call,
-            HostPath target,
-            PathEntry.Owned rights,
-            Optional<String> ids) {
+            ModuleCall<GetUrlArguments> call, HostPath target, PathEntry.Owned rights, Optional<String> ids) {
         GetUrlArguments args = call.args();
         List<Value> parameters =
-                new ArrayList<>(
-                        checksumParameters(
-                                call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
+                new ArrayList<>(checksumParameters(call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
         parameters.add(new Value.Secret(new Value.Text(curl(args, args.url()))));
         parameters.add(new Value.Secret(new Value.Text(wget(args, args.url()))));
         parameters.add(call.text("url", args.url()));
@@ -154,8 +143,7 @@ final class DownloadScripts {
         return new Script(FUNCTIONS + FETCH, parameters, environment(call), args.deadline());
     }
 
-    private static List<Value> checksumParameters(
-            ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
+    private static List<Value> checksumParameters(ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
         GetUrlArguments args = call.args();
         return List.of(
                 new Value.Text(checksum.algorithm()),
@@ -176,12 +164,8 @@ final class DownloadScripts {
         config.append("connect-timeout = ").append(args.timeout()).append('\n');
         config.append("speed-limit = 1\nspeed-time = ").append(args.timeout()).append('\n');
         if (args.trusts(url)) {
-            args.headers()
-                    .forEach((name, value) ->
-                            config.append("header = ").append(quoted(name + ": " + value)));
-            args.urlUsername()
-                    .ifPresent(user ->
-                            config.append("user = ").append(quoted(user + ":" + args.password())));
+            args.headers().forEach((name, value) -> config.append("header = ").append(quoted(name + ": " + value)));
+            args.urlUsername().ifPresent(user -> config.append("user = ").append(quoted(user + ":" + args.password())));
         }
         return config.append(args.validateCerts() ? "" : "insecure\n").toString();
     }
@@ -194,15 +178,12 @@ final class DownloadScripts {
         StringBuilder config = new StringBuilder();
         config.append("timeout = ").append(args.timeout()).append('\n');
         if (args.trusts(url)) {
-            args.headers()
-                    .forEach((name, value) ->
-                            config.append("header = %s: %s\n".formatted(name, value)));
+            args.headers().forEach((name, value) -> config.append("header = %s: %s\n".formatted(name, value)));
             args.urlUsername()
-                    .ifPresent(user ->
-                            config.append(
-                                    "http_user = %s\nhttp_password = %s\nauth_no_challenge = on\n"
-                                            .formatted(user, args.password())));
+                    .ifPresent(user -> config.append("http_user = %s\nhttp_password = %s\nauth_no_challenge = on\n"
+                            .formatted(user, args.password())));
         }
-        return config.append(args.validateCerts() ? "" : "check_certificate = off\n").toString();
+        return config.append(args.validateCerts() ? "" : "check_certificate = off\n")
+                .toString();
     }
 }

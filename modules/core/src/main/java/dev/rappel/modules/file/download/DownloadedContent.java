@@ -34,12 +34,12 @@ record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implem
 
     @Override
     public String describe() {
-        return "from " + (call.secret().contains("url") ? "a secret URL" : call.args().url());
+        return "from "
+                + (call.secret().contains("url") ? "a secret URL" : call.args().url());
     }
 
     @Override
-    public Step put(
-            HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
+    public Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
         return new Step.Run(DownloadScripts.fetch(call, target, rights, ids));
     }
 }

@@ -17,40 +17,52 @@ import java.util.regex.Pattern;
 /** Arguments of {@code get_url}. Names follow Ansible where the meaning is the same. */
 public record GetUrlArguments(
         @Doc("The http, https or ftp URL, which must be reachable from the host.")
-                @ExampleValue("https://example.org/app-7.tar.gz")
-                String url,
-        @Doc(
-                        "The absolute path of the file on the host. If it ends with `/`, the last segment of `url` is used as the file name.")
-                @ExampleValue("/opt/app-7.tar.gz")
-                String dest,
-        @Doc(
-                        "The expected hash: `sha256:HASH`, or likewise `sha512`, `sha1` or `md5`. `sha256:URL` names a checksum file, which must contain a bare hash or a line `HASH NAME` or `SHA256 (NAME) = HASH` for the last segment of `url`. Credentials and headers are sent to it only if it is on the same server. With a checksum, a plan can detect that the file is already present, and a download that does not match is rejected.")
-                @ExampleValue(
-                        "sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824")
-                Optional<String> checksum,
-        @Doc(
-                        "Whether to download an existing file again when there is no `checksum`. This counts as a change on every run.")
-                @DefaultValue("false")
-                boolean force,
+        @ExampleValue("https://example.org/app-7.tar.gz")
+        String url,
+
+        @Doc("The absolute path of the file on the host. If it ends with `/`, the last segment of `url` is used as"
+                + " the file name.")
+        @ExampleValue("/opt/app-7.tar.gz")
+        String dest,
+
+        @Doc("The expected hash: `sha256:HASH`, or likewise `sha512`, `sha1` or `md5`. `sha256:URL` names a"
+                + " checksum file, which must contain a bare hash or a line `HASH NAME` or `SHA256 (NAME) = HASH`"
+                + " for the last segment of `url`. Credentials and headers are sent to it only if it is on the"
+                + " same server. With a checksum, a plan can detect that the file is already present, and a"
+                + " download that does not match is rejected.")
+        @ExampleValue("sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824")
+        Optional<String> checksum,
+
+        @Doc("Whether to download an existing file again when there is no `checksum`. This counts as a change on"
+                + " every run.")
+        @DefaultValue("false")
+        boolean force,
+
         @FlattenedRecord FileOwnership rights,
-        @Doc("HTTP request headers.")
-                @DefaultValue("{}")
-                @ExampleValue("{Accept: application/json}")
-                Map<String, String> headers,
+
+        @Doc("HTTP request headers.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
+        Map<String, String> headers,
+
         @Doc("The user name for authentication.") @ExampleValue("deploy")
-                Optional<String> urlUsername,
+        Optional<String> urlUsername,
+
         @Doc("The password for authentication. It does not appear in the host's process list.")
-                @ExampleValue("\"{{password}}\"")
-                Optional<Value.Secret> urlPassword,
-        @Doc("The connect and idle timeout, in seconds.") @DefaultValue("10") int timeout,
+        @ExampleValue("\"{{password}}\"")
+        Optional<Value.Secret> urlPassword,
+
+        @Doc("The connect and idle timeout, in seconds.") @DefaultValue("10")
+        int timeout,
+
         @Doc("The time limit for the whole download.") @DefaultValue("1h") @ExampleValue("5m")
-                Duration deadline,
+        Duration deadline,
+
         @Doc("Whether to verify the server's certificate and host name.") @DefaultValue("true")
-                boolean validateCerts,
+        boolean validateCerts,
+
         @Doc("Environment variables for curl or wget, such as proxy settings.")
-                @DefaultValue("{}")
-                @ExampleValue("{https_proxy: \"http://proxy:3128\"}")
-                Map<String, String> environment) {
+        @DefaultValue("{}")
+        @ExampleValue("{https_proxy: \"http://proxy:3128\"}")
+        Map<String, String> environment) {
 
     private static final Pattern URL = Pattern.compile("(?i)(https?|ftp)://([^/?#\\s]+)\\S*");
     private static final Pattern LINE = Pattern.compile("[^\\x00-\\x08\\x0a-\\x1f]*");
@@ -67,17 +79,20 @@ public record GetUrlArguments(
         }
         if (checksum.isPresent() && checksum.flatMap(DownloadChecksum::parse).isEmpty()) {
             throw new IllegalArgumentException(
-                    "`checksum` must be `sha256:` followed by 64 hexadecimal digits, as printed by `sha256sum`, or by the URL of a checksum file");
+                    "`checksum` must be `sha256:` followed by 64 hexadecimal digits, as printed by `sha256sum`, or by"
+                            + " the URL of a checksum file");
         }
         headers.forEach((name, value) -> {
-            if (!name.matches("[A-Za-z0-9!#$%&'*+.^_`|~-]+") || !LINE.matcher(value).matches()) {
+            if (!name.matches("[A-Za-z0-9!#$%&'*+.^_`|~-]+")
+                    || !LINE.matcher(value).matches()) {
                 throw new IllegalArgumentException("`" + name + "` is not a valid header");
             }
         });
         if (!LINE.matcher(urlUsername.orElse("") + password(urlPassword)).matches()
                 || urlUsername.filter(u -> u.contains(":")).isPresent()) {
             throw new IllegalArgumentException(
-                    "`url_username` and `url_password` must each be a single line, and `url_username` must not contain `:`");
+                    "`url_username` and `url_password` must each be a single line, and `url_username` must not contain"
+                            + " `:`");
         }
         if (urlPassword.isPresent() && urlUsername.isEmpty()) {
             throw new IllegalArgumentException("`url_password` needs `url_username`");
@@ -89,14 +104,8 @@ public record GetUrlArguments(
             throw new IllegalArgumentException("`deadline` must be greater than 0");
         }
         dest = FileDestinationArguments.named(dest, Optional.of(name(url)));
-        var _ =
-                new FileDestinationArguments(
-                        dest,
-                        rights.owner(),
-                        rights.group(),
-                        rights.mode(),
-                        Optional.empty(),
-                        true);
+        var _ = new FileDestinationArguments(
+                dest, rights.owner(), rights.group(), rights.mode(), Optional.empty(), true);
     }
 
     private static String password(Optional<Value.Secret> secret) {

@@ -27,25 +27,20 @@ import java.util.Set;
 /** Downloads a file from a server to the host. */
 public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.State> {
     public static final ModuleSpec<GetUrlArguments> SPEC =
-            ModuleSpec.of(
-                            "get_url",
-                            GetUrlArguments.class,
-                            """
-                            Downloads a file on the host with `curl` or `wget`, and moves it into place \
-                            atomically once complete. The previous file is kept until the run ends, so the \
-                            change can be rolled back. Without `checksum`, an existing file is left unchanged \
-                            unless `force` is set. For hosts without network access, use `copy` to upload a \
-                            local file.\
-                            """,
-                            """
-                            - name: Download the release
-                              get_url:
-                                url: https://example.org/app-7.tar.gz
-                                dest: /opt/app-7.tar.gz
-                                checksum: sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824
-                              become: true
-                            """)
-                    .results(FileSpecs.PLACED);
+            ModuleSpec.of("get_url", GetUrlArguments.class, """
+                Downloads a file on the host with `curl` or `wget`, and moves it into place \
+                atomically once complete. The previous file is kept until the run ends, so the \
+                change can be rolled back. Without `checksum`, an existing file is left unchanged \
+                unless `force` is set. For hosts without network access, use `copy` to upload a \
+                local file.\
+                """, """
+                - name: Download the release
+                  get_url:
+                    url: https://example.org/app-7.tar.gz
+                    dest: /opt/app-7.tar.gz
+                    checksum: sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824
+                  become: true
+                """).results(FileSpecs.PLACED);
 
     @Override
     public ModuleSpec<GetUrlArguments> spec() {
@@ -64,12 +59,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     public ObservationMethod<State> observe(ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
         PathQuery query =
-                new PathQuery(
-                        args.path(),
-                        false,
-                        Optional.of(PathQuery.Wanted.anything(0)),
-                        args.rights(),
-                        false);
+                new PathQuery(args.path(), false, Optional.of(PathQuery.Wanted.anything(0)), args.rights(), false);
         // After the download, the SHA-256 is known.
         Optional<DownloadChecksum> unknown =
                 args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
@@ -78,11 +68,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
                         .orElseGet(query::script),
                 reply -> {
                     PathState state = query.read(reply);
-                    return new State(
-                            state,
-                            DownloadScripts.isGenuine(reply.out())
-                                    ? sha256(state)
-                                    : Optional.empty());
+                    return new State(state, DownloadScripts.isGenuine(reply.out()) ? sha256(state) : Optional.empty());
                 });
     }
 
@@ -92,9 +78,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
 
     @Override
     public State predict(State observed, ModuleCall<GetUrlArguments> call, List<Act> earlier) {
-        return new State(
-                PathPrediction.of(observed.path(), call.args().path(), false, earlier),
-                observed.genuine());
+        return new State(PathPrediction.of(observed.path(), call.args().path(), false, earlier), observed.genuine());
     }
 
     @Override
@@ -102,9 +86,9 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         return switch (placement(state, call).diff(state.path())) {
             case Change.None<PathState>() -> new Change.None<>();
             case Change.Blocked<PathState>(String why, String help, Change.Lifted lifted) ->
-                    new Change.Blocked<>(why, help, lifted);
+                new Change.Blocked<>(why, help, lifted);
             case Change.Some<PathState>(List<Act> acts, PathState then, Set<String> unknown) ->
-                    new Change.Some<>(acts, new State(then, state.genuine()), unknown);
+                new Change.Some<>(acts, new State(then, state.genuine()), unknown);
         };
     }
 
@@ -125,21 +109,15 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     private static FilePlacement placement(State state, ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
         boolean stays = args.checksum().isEmpty() && !args.force();
-        String sha256 =
-                args.sum()
-                        .flatMap(DownloadChecksum::sha256)
-                        .or(() ->
-                                call.done()
-                                        .map(given -> given.fields().get("sha256"))
-                                        .map(hash -> ((Value.Text) hash).written()))
-                        .or(() -> stays ? sha256(state.path()) : state.genuine())
-                        .orElse("");
+        String sha256 = args.sum()
+                .flatMap(DownloadChecksum::sha256)
+                .or(() -> call.done()
+                        .map(given -> given.fields().get("sha256"))
+                        .map(hash -> ((Value.Text) hash).written()))
+                .or(() -> stays ? sha256(state.path()) : state.genuine())
+                .orElse("");
         return new FilePlacement(
-                args.path(),
-                new DownloadedContent(call, sha256),
-                args.rights(),
-                Optional.empty(),
-                true);
+                args.path(), new DownloadedContent(call, sha256), args.rights(), Optional.empty(), true);
     }
 
     @Override

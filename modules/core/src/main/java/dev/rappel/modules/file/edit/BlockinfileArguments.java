@@ -13,41 +13,49 @@ import java.util.Optional;
 @MutuallyExclusive({"insertafter", "insertbefore"})
 public record BlockinfileArguments(
         @FlattenedRecord EditedFileArguments file,
+
         @Doc("Whether the block should be present in the file or absent.") @DefaultValue("present")
-                State state,
+        State state,
+
         @Doc("The lines between the markers. If empty, the block is removed.")
-                @DefaultValue("\"\"")
-                @ExampleValue("\"10.0.0.1 db1\"")
-                String block,
-        @Doc(
-                        "The marker line before and after the block; `{mark}` is replaced with `marker_begin` or `marker_end`. Each block in a file needs unique markers.")
-                @DefaultValue("\"# {mark} ANSIBLE MANAGED BLOCK\"")
-                @ExampleValue("\"# {mark} cluster\"")
-                String marker,
+        @DefaultValue("\"\"")
+        @ExampleValue("\"10.0.0.1 db1\"")
+        String block,
+
+        @Doc("The marker line before and after the block; `{mark}` is replaced with `marker_begin` or `marker_end`."
+                + " Each block in a file needs unique markers.")
+        @DefaultValue("\"# {mark} ANSIBLE MANAGED BLOCK\"")
+        @ExampleValue("\"# {mark} cluster\"")
+        String marker,
+
         @Doc("The value of `{mark}` in the opening marker.") @DefaultValue("BEGIN")
-                String markerBegin,
-        @Doc("The value of `{mark}` in the closing marker.") @DefaultValue("END") String markerEnd,
-        @Doc(
-                        "A regular expression. A new block is inserted after the last matching line, or else at the end of the file.")
-                @ExampleValue("^127")
-                Optional<String> insertafter,
-        @Doc(
-                        "Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
-                @ExampleValue("BOF")
-                Optional<String> insertbefore,
-        @Doc("Whether to ensure a blank line before the block, unless it starts the file.")
-                @DefaultValue("false")
-                boolean prependNewline,
-        @Doc("Whether to ensure a blank line after the block, unless it ends the file.")
-                @DefaultValue("false")
-                boolean appendNewline)
+        String markerBegin,
+
+        @Doc("The value of `{mark}` in the closing marker.") @DefaultValue("END")
+        String markerEnd,
+
+        @Doc("A regular expression. A new block is inserted after the last matching line, or else at the end of the"
+                + " file.")
+        @ExampleValue("^127")
+        Optional<String> insertafter,
+
+        @Doc("Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
+        @ExampleValue("BOF")
+        Optional<String> insertbefore,
+
+        @Doc("Whether to ensure a blank line before the block, unless it starts the file.") @DefaultValue("false")
+        boolean prependNewline,
+
+        @Doc("Whether to ensure a blank line after the block, unless it ends the file.") @DefaultValue("false")
+        boolean appendNewline)
         implements TextEditArguments {
     private static final String MARK = "{mark}";
 
     public BlockinfileArguments {
         if (!marker.contains(MARK) || markerBegin.equals(markerEnd)) {
             throw new IllegalArgumentException(
-                    "`marker` must contain `{mark}`, and `marker_begin` must differ from `marker_end`, or the block cannot be found again");
+                    "`marker` must contain `{mark}`, and `marker_begin` must differ from `marker_end`, or the block"
+                            + " cannot be found again");
         }
         if ((marker + markerBegin + markerEnd).contains("\n")) {
             throw new IllegalArgumentException("a marker must be a single line");
@@ -80,9 +88,8 @@ public record BlockinfileArguments(
         int last = lines.last(end());
         return (first < 0) == (last < 0) && first <= last
                 ? Optional.empty()
-                : Optional.of(
-                        "has only one of the lines `%s` and `%s`, or has them in the wrong order"
-                                .formatted(begin(), end()));
+                : Optional.of("has only one of the lines `%s` and `%s`, or has them in the wrong order"
+                        .formatted(begin(), end()));
     }
 
     @Override

@@ -20,11 +20,7 @@ public abstract class EditModule<A extends Record & TextEditArguments> extends F
     public PathQuery query(ModuleCall<A> call) {
         EditedFileArguments file = call.args().file();
         return new PathQuery(
-                file.place(),
-                true,
-                Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)),
-                file.rights(),
-                false);
+                file.place(), true, Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)), file.rights(), false);
     }
 
     /** The current text of the file; empty if it cannot be edited. */
@@ -76,8 +72,7 @@ public abstract class EditModule<A extends Record & TextEditArguments> extends F
         }
         Optional<String> obstacle = edit.obstacle(text.get());
         if (obstacle.isPresent()) {
-            return new Change.Blocked<>(
-                    path + " " + obstacle.get(), "correct the file", Change.Lifted.BY_ACTS);
+            return new Change.Blocked<>(path + " " + obstacle.get(), "correct the file", Change.Lifted.BY_ACTS);
         }
         String once = edit.edit(text.get());
         return edit.edit(once).equals(once)

@@ -12,15 +12,17 @@ import java.util.Optional;
 
 /** Arguments for the edited file, shared by {@code lineinfile} and {@code blockinfile}. */
 record EditedFileArguments(
-        @Doc("The absolute path of the file on the host. A symbolic link is followed.")
-                @ExampleValue("/etc/hosts")
-                String path,
+        @Doc("The absolute path of the file on the host. A symbolic link is followed.") @ExampleValue("/etc/hosts")
+        String path,
+
         @Doc("Whether to create a missing file. Otherwise the task fails.") @DefaultValue("false")
-                boolean create,
-        @Doc(
-                        "A command that validates the new content before it replaces the file; `%s` is the path of the temporary file. On a nonzero exit status the old file is kept.")
-                @ExampleValue("/usr/sbin/sshd -t -f %s")
-                Optional<String> validate,
+        boolean create,
+
+        @Doc("A command that validates the new content before it replaces the file; `%s` is the path of the"
+                + " temporary file. On a nonzero exit status the old file is kept.")
+        @ExampleValue("/usr/sbin/sshd -t -f %s")
+        Optional<String> validate,
+
         @FlattenedRecord FileOwnership rights) {
 
     EditedFileArguments {

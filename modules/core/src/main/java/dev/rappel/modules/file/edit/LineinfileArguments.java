@@ -14,43 +14,50 @@ import java.util.stream.IntStream;
 @MutuallyExclusive({"insertafter", "insertbefore"})
 public record LineinfileArguments(
         @FlattenedRecord EditedFileArguments file,
+
         @Doc("Whether the line should be present in the file or absent.") @DefaultValue("present")
-                State state,
+        State state,
+
         @Doc("The line, without a newline. Not required with `state: absent` and `regexp`.")
-                @ExampleValue("PermitRootLogin no")
-                Optional<String> line,
-        @Doc(
-                        "A Python regular expression. The last matching line is replaced with `line`; with `state: absent`, all matching lines are removed.")
-                @ExampleValue("^#?PermitRootLogin")
-                Optional<String> regexp,
+        @ExampleValue("PermitRootLogin no")
+        Optional<String> line,
+
+        @Doc("A Python regular expression. The last matching line is replaced with `line`; with `state: absent`,"
+                + " all matching lines are removed.")
+        @ExampleValue("^#?PermitRootLogin")
+        Optional<String> regexp,
+
         @Doc("Like `regexp`, but matches a literal substring.") @ExampleValue("PermitRootLogin")
-                Optional<String> searchString,
-        @Doc(
-                        "A regular expression. If no line is replaced, `line` is inserted after the last match, or else at the end of the file.")
-                @ExampleValue("^#?Port")
-                Optional<String> insertafter,
-        @Doc(
-                        "Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
-                @ExampleValue("^Match")
-                Optional<String> insertbefore,
-        @Doc(
-                        "Whether `\\1` or `\\g<name>` in `line` refers to a group of `regexp`. If `regexp` matches nothing, the file is left unchanged.")
-                @DefaultValue("false")
-                boolean backrefs,
+        Optional<String> searchString,
+
+        @Doc("A regular expression. If no line is replaced, `line` is inserted after the last match, or else at the"
+                + " end of the file.")
+        @ExampleValue("^#?Port")
+        Optional<String> insertafter,
+
+        @Doc("Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
+        @ExampleValue("^Match")
+        Optional<String> insertbefore,
+
+        @Doc("Whether `\\1` or `\\g<name>` in `line` refers to a group of `regexp`. If `regexp` matches nothing,"
+                + " the file is left unchanged.")
+        @DefaultValue("false")
+        boolean backrefs,
+
         @Doc("Whether to use the first matching line instead of the last.") @DefaultValue("false")
-                boolean firstmatch)
+        boolean firstmatch)
         implements TextEditArguments {
 
     public LineinfileArguments {
-        if (line.isEmpty() && (state == State.PRESENT || regexp.or(() -> searchString).isEmpty())) {
+        if (line.isEmpty()
+                && (state == State.PRESENT || regexp.or(() -> searchString).isEmpty())) {
             throw new IllegalArgumentException(
                     state == State.PRESENT
                             ? "`state: present` needs `line`"
                             : "`state: absent` needs `line`, `regexp` or `search_string`");
         }
         if (line.filter(l -> l.strip().contains("\n")).isPresent()) {
-            throw new IllegalArgumentException(
-                    "`line` must be a single line; use `blockinfile` for several");
+            throw new IllegalArgumentException("`line` must be a single line; use `blockinfile` for several");
         }
         if (regexp.or(() -> searchString).filter(String::isEmpty).isPresent()) {
             throw new IllegalArgumentException("an empty `regexp` matches every line");
@@ -76,14 +83,11 @@ public record LineinfileArguments(
         TextLines lines = new TextLines(text);
         String own = line.orElse("").replaceFirst("\r?\n$", "");
         Optional<PythonPattern> wanted =
-                regexp.map(r -> PythonPattern.of("regexp", r))
-                        .or(() -> searchString.map(PythonPattern::literally));
-        int[] found =
-                IntStream.range(0, lines.count())
-                        .filter(at ->
-                                wanted.map(w -> w.matches(lines.whole(at)))
-                                        .orElse(!adds() && lines.get(at).equals(own)))
-                        .toArray();
+                regexp.map(r -> PythonPattern.of("regexp", r)).or(() -> searchString.map(PythonPattern::literally));
+        int[] found = IntStream.range(0, lines.count())
+                .filter(at -> wanted.map(w -> w.matches(lines.whole(at)))
+                        .orElse(!adds() && lines.get(at).equals(own)))
+                .toArray();
         if (state == State.ABSENT) {
             for (int i = found.length - 1; i >= 0; i--) {
                 lines.remove(found[i], found[i] + 1);

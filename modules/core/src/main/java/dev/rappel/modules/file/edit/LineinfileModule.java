@@ -6,24 +6,19 @@ import dev.rappel.modules.file.FileSpecs;
 /** Adds, changes or removes a line in a file. */
 public final class LineinfileModule extends EditModule<LineinfileArguments> {
     public static final ModuleSpec<LineinfileArguments> SPEC =
-            ModuleSpec.of(
-                            "lineinfile",
-                            LineinfileArguments.class,
-                            """
-                            Adds, replaces or removes a line in a file. The plan shows a diff. The previous \
-                            file is kept until the run ends, so the change can be rolled back. Use \
-                            `blockinfile` for several lines, and `template` for most of a file.\
-                            """,
-                            """
-                            - name: Root logs in with a key only
-                              lineinfile:
-                                path: /etc/ssh/sshd_config
-                                regexp: ^#?PermitRootLogin
-                                line: PermitRootLogin prohibit-password
-                                validate: /usr/sbin/sshd -t -f %s
-                              become: true
-                            """)
-                    .results(FileSpecs.PLACED);
+            ModuleSpec.of("lineinfile", LineinfileArguments.class, """
+                Adds, replaces or removes a line in a file. The plan shows a diff. The previous \
+                file is kept until the run ends, so the change can be rolled back. Use \
+                `blockinfile` for several lines, and `template` for most of a file.\
+                """, """
+                - name: Root logs in with a key only
+                  lineinfile:
+                    path: /etc/ssh/sshd_config
+                    regexp: ^#?PermitRootLogin
+                    line: PermitRootLogin prohibit-password
+                    validate: /usr/sbin/sshd -t -f %s
+                  become: true
+                """).results(FileSpecs.PLACED);
 
     @Override
     public ModuleSpec<LineinfileArguments> spec() {

@@ -10,12 +10,10 @@ record PythonPattern(Pattern java) {
     /**
      * A backreference or escape in a replacement string: {@code \1}, {@code \g<name>}, {@code \\}.
      */
-    private static final Pattern REFERENCE =
-            Pattern.compile("\\\\(?:([1-9][0-9]?)|g<(\\w+)>|([\\\\nt]))");
+    private static final Pattern REFERENCE = Pattern.compile("\\\\(?:([1-9][0-9]?)|g<(\\w+)>|([\\\\nt]))");
 
     /** A repetition quantifier. Python treats any other brace as a literal. */
-    private static final Pattern QUANTIFIER =
-            Pattern.compile("\\{(?:[0-9]+(?:,[0-9]*)?|(,[0-9]+))}");
+    private static final Pattern QUANTIFIER = Pattern.compile("\\{(?:[0-9]+(?:,[0-9]*)?|(,[0-9]+))}");
 
     /**
      * Compiles an expression.
@@ -26,9 +24,8 @@ record PythonPattern(Pattern java) {
         try {
             return new PythonPattern(Pattern.compile(translated(written), Pattern.UNIX_LINES));
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException(
-                    "`%s` is not a regular expression: %s"
-                            .formatted(argument, e.getDescription().toLowerCase(Locale.ROOT)));
+            throw new IllegalArgumentException("`%s` is not a regular expression: %s"
+                    .formatted(argument, e.getDescription().toLowerCase(Locale.ROOT)));
         }
     }
 
@@ -104,25 +101,20 @@ record PythonPattern(Pattern java) {
     }
 
     private static String expand(Matcher match, String text) {
-        return REFERENCE
-                .matcher(text)
-                .replaceAll(reference -> {
-                    String sign = reference.group(3);
-                    return Matcher.quoteReplacement(
-                            sign == null
-                                    ? groupValue(
-                                            match,
-                                            reference.group(reference.group(1) == null ? 2 : 1))
-                                    : sign.equals("n") ? "\n" : sign.equals("t") ? "\t" : sign);
-                });
+        return REFERENCE.matcher(text).replaceAll(reference -> {
+            String sign = reference.group(3);
+            return Matcher.quoteReplacement(
+                    sign == null
+                            ? groupValue(match, reference.group(reference.group(1) == null ? 2 : 1))
+                            : sign.equals("n") ? "\n" : sign.equals("t") ? "\t" : sign);
+        });
     }
 
     private static String groupValue(Matcher match, String group) {
         try {
-            String held =
-                    Character.isDigit(group.charAt(0))
-                            ? match.group(Integer.parseInt(group))
-                            : match.group(name(group));
+            String held = Character.isDigit(group.charAt(0))
+                    ? match.group(Integer.parseInt(group))
+                    : match.group(name(group));
             return held == null ? "" : held;
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new IllegalArgumentException(

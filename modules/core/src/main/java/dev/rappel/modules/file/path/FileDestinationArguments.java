@@ -11,24 +11,29 @@ import java.util.Optional;
  * template}.
  */
 public record FileDestinationArguments(
-        @Doc(
-                        "The absolute path on the host. As in Ansible, the file replaces a symbolic link at that path. For `copy` with `src`, it may be a directory, ending with `/`.")
-                @ExampleValue("/etc/app/app.conf")
-                String dest,
-        @Doc("The owner. Default: the task's user.") @ExampleValue("root") Optional<String> owner,
+        @Doc("The absolute path on the host. As in Ansible, the file replaces a symbolic link at that path. For"
+                + " `copy` with `src`, it may be a directory, ending with `/`.")
+        @ExampleValue("/etc/app/app.conf")
+        String dest,
+
+        @Doc("The owner. Default: the task's user.") @ExampleValue("root")
+        Optional<String> owner,
+
         @Doc("The group. Default: the owner's primary group.") @ExampleValue("app")
-                Optional<String> group,
-        @Doc("The permission bits. If omitted, an existing file keeps its mode.")
-                @ExampleValue("\"0640\"")
-                Optional<FileMode> mode,
-        @Doc(
-                        "A command that validates the new file before it is moved into place; `%s` is its path. On a nonzero exit status the file is not installed.")
-                @ExampleValue("/usr/sbin/appd --check %s")
-                Optional<String> validate,
-        @Doc(
-                        "Whether to update the content and permissions of an existing file. With `false`, an existing file is left unchanged.")
-                @DefaultValue("true")
-                boolean force) {
+        Optional<String> group,
+
+        @Doc("The permission bits. If omitted, an existing file keeps its mode.") @ExampleValue("\"0640\"")
+        Optional<FileMode> mode,
+
+        @Doc("A command that validates the new file before it is moved into place; `%s` is its path. On a nonzero"
+                + " exit status the file is not installed.")
+        @ExampleValue("/usr/sbin/appd --check %s")
+        Optional<String> validate,
+
+        @Doc("Whether to update the content and permissions of an existing file. With `false`, an existing file is"
+                + " left unchanged.")
+        @DefaultValue("true")
+        boolean force) {
 
     public FileDestinationArguments {
         new FileOwnership(owner, group, mode);
@@ -61,10 +66,6 @@ public record FileDestinationArguments(
 
     public FilePlacement of(NewContent content) {
         return new FilePlacement(
-                path(),
-                content,
-                new FileOwnership(owner, group, mode),
-                FilePlacement.validation(validate),
-                force);
+                path(), content, new FileOwnership(owner, group, mode), FilePlacement.validation(validate), force);
     }
 }

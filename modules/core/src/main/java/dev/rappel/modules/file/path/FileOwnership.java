@@ -12,17 +12,17 @@ import java.util.regex.Pattern;
 /** The owner, group and mode that a task requests; each is optional. */
 public record FileOwnership(
         @Doc("The owner. If omitted, an existing file keeps its owner.") @ExampleValue("root")
-                Optional<String> owner,
-        @Doc(
-                        "The group. If omitted, an existing file keeps its group, and a new one gets the primary group of `owner`.")
-                @ExampleValue("app")
-                Optional<String> group,
-        @Doc("The permission bits. If omitted, an existing file keeps its mode.")
-                @ExampleValue("\"0640\"")
-                Optional<FileMode> mode) {
+        Optional<String> owner,
+
+        @Doc("The group. If omitted, an existing file keeps its group, and a new one gets the primary group of"
+                + " `owner`.")
+        @ExampleValue("app")
+        Optional<String> group,
+
+        @Doc("The permission bits. If omitted, an existing file keeps its mode.") @ExampleValue("\"0640\"")
+        Optional<FileMode> mode) {
     /** Accepts any owner, group and mode. */
-    public static final FileOwnership ANY =
-            new FileOwnership(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final FileOwnership ANY = new FileOwnership(Optional.empty(), Optional.empty(), Optional.empty());
 
     /** Names from useradd or a directory service: no colon and no leading whitespace. */
     private static final Pattern NAME = Pattern.compile("[^:\\s/-][^:\\n\\r/\\x00]{0,254}");
@@ -39,31 +39,26 @@ public record FileOwnership(
 
     private static void check(String argument, String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "`" + argument + "` must be a single name or ID, not `" + name + "`");
+            throw new IllegalArgumentException("`" + argument + "` must be a single name or ID, not `" + name + "`");
         }
-        if (name.chars().allMatch(c -> c >= '0' && c <= '9')
-                && (name.length() > 10 || Long.parseLong(name) > MAX_ID)) {
-            throw new IllegalArgumentException(
-                    "`" + argument + "` must be an ID from 0 to " + MAX_ID + ", or a name");
+        if (name.chars().allMatch(c -> c >= '0' && c <= '9') && (name.length() > 10 || Long.parseLong(name) > MAX_ID)) {
+            throw new IllegalArgumentException("`" + argument + "` must be an ID from 0 to " + MAX_ID + ", or a name");
         }
     }
 
     /** Returns a blocker if the requested owner or group does not exist on the host. */
     public Optional<Obstacle> obstacle(PathState state) {
         if (state.owner().filter(o -> o.uid() < 0).isPresent()) {
-            return Optional.of(
-                    new Obstacle(
-                            "there is no user `" + owner.orElse("") + "` on the host",
-                            "create the user first, or correct `owner`",
-                            Change.Lifted.BY_PROGRAMS));
+            return Optional.of(new Obstacle(
+                    "there is no user `" + owner.orElse("") + "` on the host",
+                    "create the user first, or correct `owner`",
+                    Change.Lifted.BY_PROGRAMS));
         }
         if (state.group().filter(g -> g.gid() < 0).isPresent()) {
-            return Optional.of(
-                    new Obstacle(
-                            "there is no group `" + group.orElse("") + "` on the host",
-                            "create the group first, or correct `group`",
-                            Change.Lifted.BY_PROGRAMS));
+            return Optional.of(new Obstacle(
+                    "there is no group `" + group.orElse("") + "` on the host",
+                    "create the group first, or correct `group`",
+                    Change.Lifted.BY_PROGRAMS));
         }
         return Optional.empty();
     }
@@ -118,9 +113,7 @@ public record FileOwnership(
 
     /** Returns {@code owner:group}. */
     public static String names(PathEntry.Owned owned) {
-        return owned.user()
-                + ":"
-                + (owned.group().isEmpty() ? Long.toString(owned.gid()) : owned.group());
+        return owned.user() + ":" + (owned.group().isEmpty() ? Long.toString(owned.gid()) : owned.group());
     }
 
     /**
@@ -129,9 +122,7 @@ public record FileOwnership(
      */
     public static Obstacle unpredictable(HostPath path) {
         return new Obstacle(
-                "earlier tasks determine what is at " + path.text(),
-                "run those first",
-                Change.Lifted.BY_ACTS);
+                "earlier tasks determine what is at " + path.text(), "run those first", Change.Lifted.BY_ACTS);
     }
 
     /** Explains why the task's user cannot create, replace or remove a path. */
@@ -157,7 +148,11 @@ public record FileOwnership(
         return new Obstacle(
                 state.above().mayWrite()
                         ? "in %s only `%s` may replace or remove %s, not `%s`"
-                                .formatted(directory, owner, path.text(), state.me().user())
+                                .formatted(
+                                        directory,
+                                        owner,
+                                        path.text(),
+                                        state.me().user())
                         : "`" + state.me().user() + "` may not write to " + directory,
                 "add `become: true` to the task",
                 Change.Lifted.NEVER);
@@ -180,17 +175,16 @@ public record FileOwnership(
             return state.above().immutable().filter(path::equals).map(FileOwnership::immutable);
         }
         if (before.uid() != state.me().uid() || after.uid() != before.uid()) {
-            return Optional.of(
-                    new Obstacle(
-                            "`"
-                                    + state.me().user()
-                                    + "` may not change the permissions of "
-                                    + path.text()
-                                    + ", which is owned by `"
-                                    + before.user()
-                                    + "`",
-                            "add `become: true` to the task",
-                            Change.Lifted.NEVER));
+            return Optional.of(new Obstacle(
+                    "`"
+                            + state.me().user()
+                            + "` may not change the permissions of "
+                            + path.text()
+                            + ", which is owned by `"
+                            + before.user()
+                            + "`",
+                    "add `become: true` to the task",
+                    Change.Lifted.NEVER));
         }
         return Optional.empty();
     }

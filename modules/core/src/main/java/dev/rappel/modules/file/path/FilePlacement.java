@@ -24,11 +24,7 @@ import java.util.Set;
  * @param force whether to replace an existing file
  */
 public record FilePlacement(
-        HostPath dest,
-        NewContent content,
-        FileOwnership rights,
-        Optional<List<String>> validate,
-        boolean force) {
+        HostPath dest, NewContent content, FileOwnership rights, Optional<List<String>> validate, boolean force) {
     private static final int DEFAULT_MODE = 0644;
     private static final String NEW_FILE = "%s";
 
@@ -42,9 +38,7 @@ public record FilePlacement(
         return new PathQuery(
                 dest,
                 false,
-                Optional.of(
-                        new PathQuery.Wanted(
-                                content.sha256(), content.size(), PathQuery.TEXT_LIMIT)),
+                Optional.of(new PathQuery.Wanted(content.sha256(), content.size(), PathQuery.TEXT_LIMIT)),
                 rights,
                 false);
     }
@@ -68,29 +62,22 @@ public record FilePlacement(
             if (words.isEmpty()) {
                 return new Change.None<>();
             }
-            Optional<FileOwnership.Obstacle> forbidden =
-                    FileOwnership.forbidden(dest, plain.owned(), after, state);
+            Optional<FileOwnership.Obstacle> forbidden = FileOwnership.forbidden(dest, plain.owned(), after, state);
             if (same && forbidden.isPresent()) {
                 return forbidden.get().blocked();
             }
         }
         PathEntry.RegularFile expected =
-                new PathEntry.RegularFile(
-                        after, content.size(), Optional.of(content.sha256()), Optional.empty());
-        Act act =
-                new Act(
-                                state.at() instanceof PathEntry.Absent
-                                        ? Act.Kind.CREATE
-                                        : Act.Kind.CHANGE,
-                                dest.text(),
-                                String.join(", ", words),
-                                same ? Optional.empty() : difference(state.at()),
-                                false,
-                                same
-                                        ? List.of(PathChangeSteps.setPermissions(dest, after))
-                                        : steps(state, after))
-                        .having(effects(same, expected))
-                        .detailing(details(state.at(), after));
+                new PathEntry.RegularFile(after, content.size(), Optional.of(content.sha256()), Optional.empty());
+        Act act = new Act(
+                        state.at() instanceof PathEntry.Absent ? Act.Kind.CREATE : Act.Kind.CHANGE,
+                        dest.text(),
+                        String.join(", ", words),
+                        same ? Optional.empty() : difference(state.at()),
+                        false,
+                        same ? List.of(PathChangeSteps.setPermissions(dest, after)) : steps(state, after))
+                .having(effects(same, expected))
+                .detailing(details(state.at(), after));
         return new Change.Some<>(
                 List.of(state.placed(act)),
                 state.at(expected),
@@ -143,15 +130,14 @@ public record FilePlacement(
                                     Change.Lifted.BY_PROGRAMS));
         }
         if (state.at() instanceof PathEntry.Directory || state.at() instanceof PathEntry.Other) {
-            return Optional.of(
-                    new FileOwnership.Obstacle(
-                            dest.text() + " is " + state.at().noun(),
-                            state.at() instanceof PathEntry.Directory
-                                    ? "`dest` must be the file itself: write `"
-                                            + dest.in("NAME").text()
-                                            + "`"
-                                    : "correct `dest`",
-                            Change.Lifted.NEVER));
+            return Optional.of(new FileOwnership.Obstacle(
+                    dest.text() + " is " + state.at().noun(),
+                    state.at() instanceof PathEntry.Directory
+                            ? "`dest` must be the file itself: write `"
+                                    + dest.in("NAME").text()
+                                    + "`"
+                            : "correct `dest`",
+                    Change.Lifted.NEVER));
         }
         Optional<FileOwnership.Obstacle> unknown = rights.obstacle(state);
         if (unknown.isPresent()) {
@@ -160,9 +146,7 @@ public record FilePlacement(
         if (isWanted(state.at())) {
             return Optional.empty();
         }
-        return state.mayReplace()
-                ? checkDiskSpace(above)
-                : Optional.of(FileOwnership.unwritable(dest, state));
+        return state.mayReplace() ? checkDiskSpace(above) : Optional.of(FileOwnership.unwritable(dest, state));
     }
 
     /** The old file is kept until the new one is complete, so the full size must be free. */
@@ -171,16 +155,15 @@ public record FilePlacement(
         long free = above.free().orElse(size);
         return free >= size
                 ? Optional.empty()
-                : Optional.of(
-                        new FileOwnership.Obstacle(
-                                "%s has %s free, but %s needs %s"
-                                        .formatted(
-                                                above.path().text(),
-                                                QuantityText.size(free),
-                                                dest.text(),
-                                                QuantityText.size(size)),
-                                "free up disk space and try again",
-                                Change.Lifted.BY_PROGRAMS));
+                : Optional.of(new FileOwnership.Obstacle(
+                        "%s has %s free, but %s needs %s"
+                                .formatted(
+                                        above.path().text(),
+                                        QuantityText.size(free),
+                                        dest.text(),
+                                        QuantityText.size(size)),
+                        "free up disk space and try again",
+                        Change.Lifted.BY_PROGRAMS));
     }
 
     private boolean isWanted(PathEntry entry) {
@@ -222,12 +205,7 @@ public record FilePlacement(
             return "new, " + size + ", " + FileOwnership.describe(after);
         }
         if (!(before instanceof PathEntry.RegularFile plain)) {
-            return "replaces "
-                    + before.noun()
-                    + " with a file, "
-                    + size
-                    + ", "
-                    + FileOwnership.describe(after);
+            return "replaces " + before.noun() + " with a file, " + size + ", " + FileOwnership.describe(after);
         }
         if (isSecret(before)) {
             return "content, secret";
@@ -247,12 +225,13 @@ public record FilePlacement(
         return content.secret()
                 || content.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent()
                 || (before instanceof PathEntry.RegularFile plain
-                        && plain.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent());
+                        && plain.text()
+                                .filter(t -> t.contains(PRIVATE_KEY_MARKER))
+                                .isPresent());
     }
 
     private Optional<Act.Difference> difference(PathEntry before) {
-        Optional<String> old =
-                before instanceof PathEntry.RegularFile plain ? plain.text() : Optional.of("");
+        Optional<String> old = before instanceof PathEntry.RegularFile plain ? plain.text() : Optional.of("");
         Optional<String> text = content.text();
         if (old.isEmpty() || text.isEmpty()) {
             return Optional.empty();
@@ -272,9 +251,7 @@ public record FilePlacement(
         if (content.isFetched()) {
             return List.of(new FileEffect.Written(dest, expected));
         }
-        return validate.isEmpty()
-                ? List.of()
-                : List.of(new FileEffect.Moved(dest.stagingPath(), dest));
+        return validate.isEmpty() ? List.of() : List.of(new FileEffect.Moved(dest.stagingPath(), dest));
     }
 
     private List<Step> steps(PathState state, PathEntry.Owned after) {
@@ -284,17 +261,15 @@ public record FilePlacement(
         }
 
         HostPath target = validate.isPresent() ? dest.stagingPath() : dest;
-        steps.add(
-                content.put(
-                        target,
-                        after,
-                        needsChown(state, after) ? Optional.of(after.ids()) : Optional.empty(),
-                        target.equals(dest)));
+        steps.add(content.put(
+                target,
+                after,
+                needsChown(state, after) ? Optional.of(after.ids()) : Optional.empty(),
+                target.equals(dest)));
         if (validate.isPresent()) {
-            String[] words =
-                    validate.get().stream()
-                            .map(w -> w.replace(NEW_FILE, target.text()))
-                            .toArray(String[]::new);
+            String[] words = validate.get().stream()
+                    .map(w -> w.replace(NEW_FILE, target.text()))
+                    .toArray(String[]::new);
             steps.add(PathChangeSteps.run(PathChangeSteps.VALIDATE, words));
             steps.add(PathChangeSteps.run(PathChangeSteps.MOVE, target.text(), dest.text()));
         }
@@ -306,26 +281,22 @@ public record FilePlacement(
         String written = content.sha256();
         List<Step> steps = new ArrayList<>();
         if (validate.isPresent() || content.isFetched()) {
-            steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, dest.stagingPath().text()));
+            steps.add(PathChangeSteps.run(
+                    PathChangeSteps.REMOVE_STAGED, dest.stagingPath().text()));
         }
         steps.add(
                 switch (before.at()) {
                     case PathEntry.Absent _ -> PathChangeSteps.removeFile(dest, written);
-                    case PathEntry.Link(var _, String target) ->
-                            PathChangeSteps.linkForFile(dest, target, written);
+                    case PathEntry.Link(var _, String target) -> PathChangeSteps.linkForFile(dest, target, written);
                     case PathEntry.RegularFile plain ->
-                            isWanted(plain)
-                                    ? PathChangeSteps.setPermissions(dest, plain.owned())
-                                    : PathChangeSteps.restoreFile(
-                                            dest,
-                                            plain.sha256().orElse(""),
-                                            plain.owned(),
-                                            written);
+                        isWanted(plain)
+                                ? PathChangeSteps.setPermissions(dest, plain.owned())
+                                : PathChangeSteps.restoreFile(
+                                        dest, plain.sha256().orElse(""), plain.owned(), written);
                     case PathEntry.Directory _, PathEntry.Other _ ->
-                            throw new IllegalStateException("such a change is blocked");
+                        throw new IllegalStateException("such a change is blocked");
                 });
-        return new Undo.Steps(
-                steps, List.of(), kept ? List.of(PathChangeSteps.forget(dest)) : List.of());
+        return new Undo.Steps(steps, List.of(), kept ? List.of(PathChangeSteps.forget(dest)) : List.of());
     }
 
     public Value.MapValue result(PathState state) {
@@ -341,13 +312,11 @@ public record FilePlacement(
         if (size >= 0) {
             fields.put("size", new Value.Int(size));
         }
-        state.at()
-                .permissions()
-                .ifPresent(owned -> {
-                    fields.put("owner", new Value.Text(owned.user()));
-                    fields.put("group", new Value.Text(owned.group()));
-                    fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
-                });
+        state.at().permissions().ifPresent(owned -> {
+            fields.put("owner", new Value.Text(owned.user()));
+            fields.put("group", new Value.Text(owned.group()));
+            fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
+        });
         return new Value.MapValue(fields);
     }
 
@@ -357,9 +326,7 @@ public record FilePlacement(
             List<String> words = CommandLineSplitter.split("validate", c);
             if (words.stream().noneMatch(w -> w.contains(NEW_FILE))) {
                 throw new IllegalArgumentException(
-                        "`validate` needs `"
-                                + NEW_FILE
-                                + "` as a placeholder for the new file's path");
+                        "`validate` needs `" + NEW_FILE + "` as a placeholder for the new file's path");
             }
             return words;
         });

@@ -31,32 +31,24 @@ public record HostPath(String text) {
      */
     public static HostPath of(String argument, String written) {
         if (!written.startsWith("/")) {
-            throw new IllegalArgumentException(
-                    "`"
-                            + argument
-                            + "` must be an absolute path, starting with `/`"
-                            + (written.startsWith("~")
-                                    ? ": write the home directory in full"
-                                    : ""));
+            throw new IllegalArgumentException("`"
+                    + argument
+                    + "` must be an absolute path, starting with `/`"
+                    + (written.startsWith("~") ? ": write the home directory in full" : ""));
         }
         if (written.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("`" + argument + "` contains a NUL character");
         }
         for (String name : written.split("/", -1)) {
             if (name.equals(".") || name.equals("..")) {
-                throw new IllegalArgumentException(
-                        "`" + argument + "` must not contain `" + name + "`");
+                throw new IllegalArgumentException("`" + argument + "` must not contain `" + name + "`");
             }
             if (name.getBytes(StandardCharsets.UTF_8).length > 255) {
-                throw new IllegalArgumentException(
-                        "`" + argument + "` has a path component longer than 255 bytes");
+                throw new IllegalArgumentException("`" + argument + "` has a path component longer than 255 bytes");
             }
         }
         String plain = SLASHES.matcher(written).replaceAll("/");
-        return new HostPath(
-                plain.length() > 1 && plain.endsWith("/")
-                        ? plain.substring(0, plain.length() - 1)
-                        : plain);
+        return new HostPath(plain.length() > 1 && plain.endsWith("/") ? plain.substring(0, plain.length() - 1) : plain);
     }
 
     public boolean isRoot() {
@@ -137,10 +129,9 @@ public record HostPath(String text) {
 
     private HostPath sibling(String suffix) {
         String name = name();
-        String own =
-                name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES
-                        ? Sha256.of(name.getBytes(StandardCharsets.UTF_8)).substring(0, 32)
-                        : name;
+        String own = name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES
+                ? Sha256.of(name.getBytes(StandardCharsets.UTF_8)).substring(0, 32)
+                : name;
         HostPath directory = parent();
         return new HostPath((directory.isRoot() ? "" : directory.text) + "/." + own + suffix);
     }

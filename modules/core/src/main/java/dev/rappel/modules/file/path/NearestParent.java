@@ -45,12 +45,10 @@ public record NearestParent(
 
     /** Returns this directory after it has been given these permissions. */
     NearestParent with(PathEntry.Owned owned) {
-        Optional<PathState.Account> group =
-                !isSetgid(owned)
-                        ? Optional.empty()
-                        : Optional.of(new PathState.Account(-1, owned.gid(), "", owned.group()));
-        return new NearestParent(
-                path, isDirectory, mayWrite, onlyOwn, immutable, mounted, free, group);
+        Optional<PathState.Account> group = !isSetgid(owned)
+                ? Optional.empty()
+                : Optional.of(new PathState.Account(-1, owned.gid(), "", owned.group()));
+        return new NearestParent(path, isDirectory, mayWrite, onlyOwn, immutable, mounted, free, group);
     }
 
     public static boolean isSetgid(PathEntry.Owned owned) {

@@ -25,137 +25,122 @@ public final class PathChangeSteps {
      * set on the deepest directory first: while its parents are still private, no other user can
      * read or replace it.
      */
-    static final String CREATE_DIRECTORY =
-            """
-            mode=$2 ids=$3 a=${1%/*}
-            set -- "$1"
-            while [ -n "$a" ] && [ ! -e "$a" ]; do set -- "$@" "$a"; a=${a%/*}; done
-            umask 077
-            mkdir -p -- "$1" || exit
-            for d in "$@"; do
-              [ "$(stat -L -c %u:%g -- "$d")" = "$ids" ] || chown -- "$ids" "$d" || exit
-              chmod -- "$mode" "$d" || exit
-            done
-            """;
+    static final String CREATE_DIRECTORY = """
+        mode=$2 ids=$3 a=${1%/*}
+        set -- "$1"
+        while [ -n "$a" ] && [ ! -e "$a" ]; do set -- "$@" "$a"; a=${a%/*}; done
+        umask 077
+        mkdir -p -- "$1" || exit
+        for d in "$@"; do
+          [ "$(stat -L -c %u:%g -- "$d")" = "$ids" ] || chown -- "$ids" "$d" || exit
+          chmod -- "$mode" "$d" || exit
+        done
+        """;
 
     /**
      * Sets permissions. $1 path, $2 mode, $3 uid:gid. chown clears setuid bits, so chmod runs last.
      */
-    static final String SET_PERMISSIONS =
-            """
-            [ -e "$1" ] || exit 0
-            [ "$(stat -L -c %u:%g -- "$1")" = "$3" ] || chown -- "$3" "$1" || exit
-            chmod -- "$2" "$1"
-            """;
+    static final String SET_PERMISSIONS = """
+        [ -e "$1" ] || exit 0
+        [ "$(stat -L -c %u:%g -- "$1")" = "$3" ] || chown -- "$3" "$1" || exit
+        chmod -- "$2" "$1"
+        """;
 
     /** Sets the owner of a link. $1 link, $2 uid:gid. */
-    public static final String LINK_OWNER =
-            """
-            [ -L "$1" ] || exit 0
-            chown -h -- "$2" "$1"
-            """;
+    public static final String LINK_OWNER = """
+        [ -L "$1" ] || exit 0
+        chown -h -- "$2" "$1"
+        """;
 
     /**
      * Sets permissions recursively. $1 directory, $2 mode or empty, $3 owner in chown's format or
      * empty. Skips entries that already match, because chown clears setuid bits.
      */
-    static final String WITHIN =
-            """
-            folder=$1 mode=$2 owner=$3
-            if [ -n "$owner" ]; then
-              user=${owner%%:*}
-              group=${owner#"$user"}
-              group=${group#:}
-              set --
-              [ -z "$user" ] || set -- ! -user "$user"
-              [ -z "$group" ] || set -- "$@" ${user:+-o} ! -group "$group"
-              find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l \\( "$@" \\) -exec chown -- "$owner" {} + || exit
-            fi
-            [ -z "$mode" ] || find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l ! -perm "$mode" -exec chmod -- "$mode" {} +
-            """;
+    static final String WITHIN = """
+        folder=$1 mode=$2 owner=$3
+        if [ -n "$owner" ]; then
+          user=${owner%%:*}
+          group=${owner#"$user"}
+          group=${group#:}
+          set --
+          [ -z "$user" ] || set -- ! -user "$user"
+          [ -z "$group" ] || set -- "$@" ${user:+-o} ! -group "$group"
+          find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l \\( "$@" \\) -exec chown -- "$owner" {} + || exit
+        fi
+        [ -z "$mode" ] || find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l ! -perm "$mode" -exec chmod -- "$mode" {} +
+        """;
 
     /** Restores permissions. Takes uid:gid, mode and path for each entry. */
-    static final String WITHIN_BACK =
-            """
-            while [ $# -ge 3 ]; do
-              if [ -e "$3" ] && [ ! -L "$3" ]; then
-                chown -- "$1" "$3" && chmod -- "$2" "$3" || exit
-              fi
-              shift 3
-            done
-            """;
+    static final String WITHIN_BACK = """
+        while [ $# -ge 3 ]; do
+          if [ -e "$3" ] && [ ! -L "$3" ]; then
+            chown -- "$1" "$3" && chmod -- "$2" "$3" || exit
+          fi
+          shift 3
+        done
+        """;
 
     /**
      * Creates or replaces a link. $1 link, $2 target, $3 temporary name. The link is staged outside
      * its directory, so that readers never see two links.
      */
-    static final String LINK =
-            BackupScripts.FUNCTIONS
-                    + """
-                    away "$3"
-                    ln -s -- "$2" "$kept.$$" || exit
-                    # The mv of Ubuntu 25.10 takes a link to a folder for that folder.
-                    mv -f -T -- "$kept.$$" "$1" 2>/dev/null || { rm -f -- "$kept.$$" "$1" && ln -s -- "$2" "$1"; }
-                    rc=$?
-                    clear
-                    exit $rc
-                    """;
+    static final String LINK = BackupScripts.FUNCTIONS + """
+        away "$3"
+        ln -s -- "$2" "$kept.$$" || exit
+        # The mv of Ubuntu 25.10 takes a link to a folder for that folder.
+        mv -f -T -- "$kept.$$" "$1" 2>/dev/null || { rm -f -- "$kept.$$" "$1" && ln -s -- "$2" "$1"; }
+        rc=$?
+        clear
+        exit $rc
+        """;
 
     /**
      * Like {@link #LINK}, for rollback. $4 is the target that the change set; a link that has been
      * retargeted since is left alone.
      */
-    private static final String LINK_BACK =
-            """
-            if [ -e "$1" ] && [ ! -L "$1" ]; then exit 0; fi
-            if [ -L "$1" ] && [ "$(readlink -- "$1")" != "$4" ]; then exit 0; fi
-            """
-                    + LINK;
+    private static final String LINK_BACK = """
+        if [ -e "$1" ] && [ ! -L "$1" ]; then exit 0; fi
+        if [ -L "$1" ] && [ "$(readlink -- "$1")" != "$4" ]; then exit 0; fi
+        """ + LINK;
 
     /** Runs the read-only validation command given as parameters. */
-    static final String VALIDATE =
-            HostLocale.SCRIPT
-                    + """
-                    use_host_locale
-                    "$@" < /dev/null && exit
-                    rc=$?
-                    echo "the 'validate' command does not accept the new file: status $rc; the old one is still in place" >&2
-                    exit $rc
-                    """;
+    static final String VALIDATE = HostLocale.SCRIPT + """
+        use_host_locale
+        "$@" < /dev/null && exit
+        rc=$?
+        echo "the 'validate' command does not accept the new file: status $rc; the old one is still in place" >&2
+        exit $rc
+        """;
 
     /**
      * Moves a file into place. $1 temporary file, $2 destination. Fixes the SELinux label, which
      * depends on the path.
      */
-    public static final String MOVE =
-            """
-            selinux=
-            if [ -e /sys/fs/selinux/enforce ]; then
-              [ -e "$2" ] && chcon --reference="$2" -- "$1" 2>/dev/null || selinux=new
-            fi
-            mv -f -T -- "$1" "$2" || exit
-            [ -z "$selinux" ] || restorecon -- "$2" 2>/dev/null || :
-            """;
+    public static final String MOVE = """
+        selinux=
+        if [ -e /sys/fs/selinux/enforce ]; then
+          [ -e "$2" ] && chcon --reference="$2" -- "$1" 2>/dev/null || selinux=new
+        fi
+        mv -f -T -- "$1" "$2" || exit
+        [ -z "$selinux" ] || restorecon -- "$2" 2>/dev/null || :
+        """;
 
     /** Removes the unvalidated temporary file $1 and its wget config. */
-    public static final String REMOVE_STAGED =
-            """
-            rm -f -- "$1" "$1.rc"
-            """;
+    public static final String REMOVE_STAGED = """
+        rm -f -- "$1" "$1.rc"
+        """;
 
     /** Removes the link $1 if it points to $2. */
-    public static final String REMOVE_LINK =
-            """
-            if [ -L "$1" ] && [ "$(readlink -- "$1")" = "$2" ]; then rm -f -- "$1"; fi
-            """;
+    public static final String REMOVE_LINK = """
+        if [ -L "$1" ] && [ "$(readlink -- "$1")" = "$2" ]; then rm -f -- "$1"; fi
+        """;
 
     /** Removes the given directories, deepest first. Stops at one that is not empty. */
-    public static final String REMOVE_DIRECTORIES =
-            """
-            for d in "$@"; do
-              if [ -d "$d" ]; then rmdir -- "$d" 2>/dev/null || exit 0; fi
-            done
-            """;
+    public static final String REMOVE_DIRECTORIES = """
+        for d in "$@"; do
+          if [ -d "$d" ]; then rmdir -- "$d" 2>/dev/null || exit 0; fi
+        done
+        """;
 
     public static Step run(String text, String... parameters) {
         return run(DEADLINE, text, parameters);
@@ -194,7 +179,11 @@ public final class PathChangeSteps {
     }
 
     static Step keep(HostPath path) {
-        return run(BackupScripts.BACK_UP, path.text(), path.before().text(), path.fresh().text());
+        return run(
+                BackupScripts.BACK_UP,
+                path.text(),
+                path.before().text(),
+                path.fresh().text());
     }
 
     public static Step aside(HostPath path) {

@@ -14,8 +14,7 @@ public sealed interface PathEntry {
      * @param text the content, only if it is text, within the size limit, and differs from the
      *     desired content
      */
-    record RegularFile(Owned owned, long size, Optional<String> sha256, Optional<String> text)
-            implements PathEntry {}
+    record RegularFile(Owned owned, long size, Optional<String> sha256, Optional<String> text) implements PathEntry {}
 
     /** A directory. */
     record Directory(Owned owned) implements PathEntry {}

@@ -51,11 +51,10 @@ public final class PathPrediction {
     public static boolean mayFill(HostPath folder, List<Act> earlier) {
         return earlier.stream()
                 .filter(act -> act.kind().changes() && act.kind() != Act.Kind.REMOVE)
-                .anyMatch(act ->
-                        !act.place().startsWith("/")
-                                || act.place().startsWith(folder.text() + "/")
-                                || act.effects(FileEffect.Unpacked.class)
-                                        .anyMatch(archive -> archive.folder().isIn(folder)));
+                .anyMatch(act -> !act.place().startsWith("/")
+                        || act.place().startsWith(folder.text() + "/")
+                        || act.effects(FileEffect.Unpacked.class)
+                                .anyMatch(archive -> archive.folder().isIn(folder)));
     }
 
     private void act(Act act) {
@@ -96,8 +95,7 @@ public final class PathPrediction {
 
     private void apply(Act act, FileEffect effect) {
         switch (effect) {
-            case FileEffect.DirectoryCreated(HostPath made, var rights) ->
-                    directory(place(act, made.text()), rights);
+            case FileEffect.DirectoryCreated(HostPath made, var rights) -> directory(place(act, made.text()), rights);
             case FileEffect.Written(HostPath there, PathEntry.RegularFile file) -> {
                 if (place(act, there.text()).equals(path)) {
                     state = state.at(file);
@@ -121,11 +119,9 @@ public final class PathPrediction {
             case FileEffect.PermissionsSetRecursively(HostPath folder, String owner) -> {
                 String me = Long.toString(state.me().uid());
                 markWritable(
-                        state.above().path().isIn(place(act, folder.text()))
-                                && owner.split(":", -1)[0].equals(me));
+                        state.above().path().isIn(place(act, folder.text())) && owner.split(":", -1)[0].equals(me));
             }
-            case PlannedLink(String link, String target) ->
-                    link(new HostPath(link), place(act, link), target);
+            case PlannedLink(String link, String target) -> link(new HostPath(link), place(act, link), target);
             case FileEffect.Removed(HostPath gone) -> applyRemoval(gone, place(act, gone.text()));
             case FileEffect.Moved(HostPath from, HostPath to) -> {
                 PathEntry fresh = waiting.get(from.text());
@@ -150,9 +146,8 @@ public final class PathPrediction {
             return Optional.of(path);
         }
         return written.isIn(subject)
-                ? Optional.of(
-                        new HostPath(
-                                place.text() + written.text().substring(subject.text().length())))
+                ? Optional.of(new HostPath(
+                        place.text() + written.text().substring(subject.text().length())))
                 : Optional.empty();
     }
 
@@ -172,31 +167,28 @@ public final class PathPrediction {
      * known only if the plan itself creates it.
      */
     private void redirectTo(HostPath there) {
-        boolean made =
-                done.stream()
-                        .filter(act -> act.kind() == Act.Kind.CREATE)
-                        .anyMatch(act -> (there.text() + "/").startsWith(act.place() + "/"));
+        boolean made = done.stream()
+                .filter(act -> act.kind() == Act.Kind.CREATE)
+                .anyMatch(act -> (there.text() + "/").startsWith(act.place() + "/"));
         path = there;
-        state =
-                made
-                        ? of(
-                                state.place(Optional.of(there))
-                                        .at(new PathEntry.Absent())
-                                        .above(new HostPath("/"), false),
-                                there,
-                                follow,
-                                done)
-                        : state.place(Optional.empty());
+        state = made
+                ? of(
+                        state.place(Optional.of(there))
+                                .at(new PathEntry.Absent())
+                                .above(new HostPath("/"), false),
+                        there,
+                        follow,
+                        done)
+                : state.place(Optional.empty());
     }
 
     private void put(Act act, Upload upload) {
         PathEntry.Owned own = state.own(Integer.parseInt(upload.mode(), 8));
-        PathEntry.RegularFile file =
-                new PathEntry.RegularFile(
-                        upload.owner().map(ids -> ids(own, ids)).orElse(own),
-                        upload.content().size(),
-                        Optional.of(upload.content().sha256()),
-                        new UploadedContent(upload.content()).text());
+        PathEntry.RegularFile file = new PathEntry.RegularFile(
+                upload.owner().map(ids -> ids(own, ids)).orElse(own),
+                upload.content().size(),
+                Optional.of(upload.content().sha256()),
+                new UploadedContent(upload.content()).text());
         waiting.put(upload.target(), file);
         if (place(act, upload.target()).equals(path)) {
             state = state.at(file);
@@ -213,11 +205,9 @@ public final class PathPrediction {
             shared = shared.parent();
         }
         if (shared.depth() > state.above().path().depth()) {
-            state =
-                    state.above(
-                            state.above()
-                                    .directory(shared, rights.letsWrite(state.me()))
-                                    .with(rights));
+            state = state.above(state.above()
+                    .directory(shared, rights.letsWrite(state.me()))
+                    .with(rights));
         }
     }
 
@@ -247,27 +237,21 @@ public final class PathPrediction {
         }
         long uid = Long.parseLong(ids.substring(0, colon));
         long gid = Long.parseLong(ids.substring(colon + 1));
-        String user =
-                uid == own.uid()
-                        ? own.user()
-                        : state.owner()
-                                .filter(o -> o.uid() == uid)
-                                .map(PathState.Account::user)
-                                .or(() ->
-                                        first.filter(f -> f.uid() == uid)
-                                                .map(PathEntry.Owned::user))
-                                .orElse(Long.toString(uid));
-        String group =
-                gid == own.gid()
-                        ? own.group()
-                        : state.group()
-                                .filter(g -> g.gid() == gid)
-                                .or(() -> state.owner().filter(o -> o.gid() == gid))
-                                .map(PathState.Account::group)
-                                .or(() ->
-                                        first.filter(f -> f.gid() == gid)
-                                                .map(PathEntry.Owned::group))
-                                .orElse(Long.toString(gid));
+        String user = uid == own.uid()
+                ? own.user()
+                : state.owner()
+                        .filter(o -> o.uid() == uid)
+                        .map(PathState.Account::user)
+                        .or(() -> first.filter(f -> f.uid() == uid).map(PathEntry.Owned::user))
+                        .orElse(Long.toString(uid));
+        String group = gid == own.gid()
+                ? own.group()
+                : state.group()
+                        .filter(g -> g.gid() == gid)
+                        .or(() -> state.owner().filter(o -> o.gid() == gid))
+                        .map(PathState.Account::group)
+                        .or(() -> first.filter(f -> f.gid() == gid).map(PathEntry.Owned::group))
+                        .orElse(Long.toString(gid));
         return new PathEntry.Owned(uid, gid, user, group, own.mode());
     }
 }

@@ -27,12 +27,7 @@ import java.util.OptionalLong;
  * @param recurse whether to inspect the directory's contents: for their permissions with {@code
  *     follow}, and otherwise for whether they can be removed
  */
-public record PathQuery(
-        HostPath path,
-        boolean follow,
-        Optional<Wanted> wanted,
-        FileOwnership rights,
-        boolean recurse) {
+public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, FileOwnership rights, boolean recurse) {
 
     /** Larger files get no line diff: it would be too long to read and costly to transfer. */
     static final int TEXT_LIMIT = 256 * 1024;
@@ -51,132 +46,130 @@ public record PathQuery(
      * starts few processes, because each costs 1 to 2 ms per host and task, and prints its output
      * in one write, because each write is a separate packet.
      */
-    private static final String TEXT =
-            HostFileDigest.SCRIPT
-                    + """
-                    # What stands at a path
-                    p=$1 follow=$2 want=$3 limit=$4 owner=$5 group=$6 mode=$7 deep=$8 most=$9 large=${10}
-                    h= said=
-                    say() { said="$said$*
-                    "; }
-                    b64() { base64 | tr -d '\\n'; }
-                    denied() { echo "denied $(printf '%s' "$1" | b64)"; exit 0; }
-                    # Of what id says, such as uid=0(root): sets n to the number and m to the name.
-                    part() {
-                      n=${i#*"$1="}
-                      n=${n%% *}
-                      case $n in
-                      *"("*")") m=${n#*"("} m=${m%")"} n=${n%%"("*} ;;
-                      *"("*) m=${i#*"$1="} m=${m#*"("} m=${m%%")"*} n=${n%%"("*} ;;
-                      *) m= ;;
-                      esac
-                    }
-                    i=${rappel_id:-$(id)}
-                    part uid; u=$n un=$m
-                    part gid; g=$n gn=$m
-                    say "me $u:$g:$un:$gn"
-                    look=
-                    [ "$follow" = 1 ] && [ -L "$p" ] && [ -e "$p" ] && look=-L
-                    [ -z "$look" ] || [ -z "$want" ] || p=$(readlink -f -- "$p") look=
-                    known() {
-                      case ${rappel_files-} in *"
-                    $p "*) ;; *) return 1 ;; esac
-                      s=${rappel_files#*"
-                    $p "}
-                      s=${s%%"
-                    "*}
-                    }
-                    if { [ -z "$look" ] && known; } || s=$(stat $look -c '%u:%g:%f:%s:%U:%G' -- "$p" 2>&1); then
-                      say "at $s"
-                      if [ -z "$look" ] && [ -L "$p" ]; then
-                        say "target $(readlink -n -- "$p" | b64)"
-                      elif [ -f "$p" ] && [ -n "$want" ]; then
-                        size=${s#*:*:*:}
-                        if digest "$p" "${size%%:*}"; then say "sha256 $h"
-                        elif [ "$want" != readable ]; then denied "$p: Permission denied"; fi
-                        if [ "$h" != "$want" ] && [ "$(stat $look -c %s -- "$p")" -le "$limit" ]; then
-                          say "text $(b64 <"$p")"
-                        fi
-                      fi
-                    else
-                      case $s in
-                      *'No such file or directory'* | *'Not a directory'*) say 'at none' ;;
-                      *) denied "$s" ;;
-                      esac
-                    fi
-                    ou= og= gg=
-                    if [ -n "$owner" ] && [ -n "$group" ] && [ "$owner:$group" = "${s#*:*:*:*:}" ]; then
-                      # Whose it is already needs not be looked up.
-                      ou=${s%%:*} og=${s#*:}
-                      og=${og%%:*}
-                      gg=$og gn=$group
-                    else
-                      case $owner in
-                      '') ;;
-                      "$un") ou=$u og=$g ;;
-                      *) if i=$(id -- "$owner" 2>/dev/null); then part gid; og=$n gn=$m; part uid; ou=$n
-                        else case $owner in *[!0-9]*) ;; *) ou=$owner og=$owner gn= ;; esac; fi ;;
-                      esac
-                      case $group in
-                      '') ;;
-                      "$gn") if [ -n "$og" ]; then gg=$og; else gg=$g; fi ;;
-                      *[!0-9]*) gg=$(getent group "$group"); gg=${gg#*:*:}; gg=${gg%%:*} ;;
-                      *) gg=$group ;;
-                      esac
-                    fi
-                    say "owner $ou:$og:$gn"
-                    say "group $gg"
-                    a=$p
-                    while :; do
-                      a=${a%/*}
-                      [ -n "$a" ] || a=/
-                      if [ -e "$a" ] || [ -L "$a" ] || [ "$a" = / ]; then break; fi
-                    done
-                    # From here on without the links on the way.
-                    r=${p#"${a%/}"}
-                    cd -P -- "$a" 2>/dev/null && a=$PWD; cd /
-                    r=${a%/}$r
-                    [ -z "$look" ] || r=$(readlink -f -- "$p")
-                    [ "$r" = "$1" ] || say "place $(printf '%s' "$r" | b64)"
-                    [ ! -g "$a" ] || say "setgid $(stat -c %g:%G -- "$a")"
-                    if [ -d "$a" ]; then k=folder; else k=other; fi
-                    if [ ! -w "$a" ] || [ ! -x "$a" ]; then w=no
-                    elif [ -k "$a" ] && [ ! -O "$a" ] && [ "$u" != 0 ]; then w=own
-                    else w=yes; fi
-                    case $a in
-                    *[!A-Za-z0-9/._+-]*) say "above $k $w $(printf '%s' "$a" | b64)" ;;
-                    *) say "above $k $w =$a" ;;
-                    esac
-                    if [ "$large" = 1 ] && [ "$h" != "$want" ]; then
-                      # Some of it is root's alone.
-                      case $u in 0) s=%f ;; *) s=%a ;; esac
-                      s=$(stat -f -c "$s %S" -- "$a") && say "free $((${s% *} * ${s#* }))"
-                    fi
-                    # Root may write to everything else, unless it is mounted read-only.
-                    for f in "$p" "$a"; do
-                      if [ "$u" = 0 ] && [ -e "$f" ] && [ ! -w "$f" ]; then
-                        s=$(lsattr -d -- "$f" 2>/dev/null)
-                        case ${s%% *} in *i*) say "immutable $(printf '%s' "$f" | b64)"; break ;; esac
-                      fi
-                    done
-                    # Only of what is to be replaced or removed.
-                    if [ -e "$p" ] && { [ "$deep$follow" = 10 ] || [ "$h" != "$want" ]; } && findmnt -nM "$r" >/dev/null 2>&1; then
-                      say mounted
-                    fi
-                    if [ "$deep$follow" = 10 ] && [ "$u" != 0 ] && [ -d "$p" ] && [ ! -L "$p" ]; then
-                      # Who may not empty a folder in it could only move it aside.
-                      say "within $(find "$p" -type d ! -empty ! \\( -readable -writable -executable \\) \\
-                        -printf '%U:%G:%m:%p\\0' -quit 2>/dev/null | b64)"
-                    elif [ "$deep$follow" = 11 ] && [ -d "$p" ]; then
-                      set -- -name rappel -name none
-                      [ -n "$ou" ] && set -- "$@" -o ! -user "$ou"
-                      [ -n "$gg" ] && set -- "$@" -o ! -group "$gg"
-                      [ -n "$mode" ] && set -- "$@" -o ! -perm "$mode"
-                      say "within $({ find -H "$p" -mindepth 1 -ignore_readdir_race ! -type l \\( "$@" \\) \\
-                        -printf '%U:%G:%m:%p\\0' 2>/dev/null || printf '!\\0'; } | head -c "$most" | b64)"
-                    fi
-                    printf '%s\\n' "${said}end"
-                    """;
+    private static final String TEXT = HostFileDigest.SCRIPT + """
+        # What stands at a path
+        p=$1 follow=$2 want=$3 limit=$4 owner=$5 group=$6 mode=$7 deep=$8 most=$9 large=${10}
+        h= said=
+        say() { said="$said$*
+        "; }
+        b64() { base64 | tr -d '\\n'; }
+        denied() { echo "denied $(printf '%s' "$1" | b64)"; exit 0; }
+        # Of what id says, such as uid=0(root): sets n to the number and m to the name.
+        part() {
+          n=${i#*"$1="}
+          n=${n%% *}
+          case $n in
+          *"("*")") m=${n#*"("} m=${m%")"} n=${n%%"("*} ;;
+          *"("*) m=${i#*"$1="} m=${m#*"("} m=${m%%")"*} n=${n%%"("*} ;;
+          *) m= ;;
+          esac
+        }
+        i=${rappel_id:-$(id)}
+        part uid; u=$n un=$m
+        part gid; g=$n gn=$m
+        say "me $u:$g:$un:$gn"
+        look=
+        [ "$follow" = 1 ] && [ -L "$p" ] && [ -e "$p" ] && look=-L
+        [ -z "$look" ] || [ -z "$want" ] || p=$(readlink -f -- "$p") look=
+        known() {
+          case ${rappel_files-} in *"
+        $p "*) ;; *) return 1 ;; esac
+          s=${rappel_files#*"
+        $p "}
+          s=${s%%"
+        "*}
+        }
+        if { [ -z "$look" ] && known; } || s=$(stat $look -c '%u:%g:%f:%s:%U:%G' -- "$p" 2>&1); then
+          say "at $s"
+          if [ -z "$look" ] && [ -L "$p" ]; then
+            say "target $(readlink -n -- "$p" | b64)"
+          elif [ -f "$p" ] && [ -n "$want" ]; then
+            size=${s#*:*:*:}
+            if digest "$p" "${size%%:*}"; then say "sha256 $h"
+            elif [ "$want" != readable ]; then denied "$p: Permission denied"; fi
+            if [ "$h" != "$want" ] && [ "$(stat $look -c %s -- "$p")" -le "$limit" ]; then
+              say "text $(b64 <"$p")"
+            fi
+          fi
+        else
+          case $s in
+          *'No such file or directory'* | *'Not a directory'*) say 'at none' ;;
+          *) denied "$s" ;;
+          esac
+        fi
+        ou= og= gg=
+        if [ -n "$owner" ] && [ -n "$group" ] && [ "$owner:$group" = "${s#*:*:*:*:}" ]; then
+          # Whose it is already needs not be looked up.
+          ou=${s%%:*} og=${s#*:}
+          og=${og%%:*}
+          gg=$og gn=$group
+        else
+          case $owner in
+          '') ;;
+          "$un") ou=$u og=$g ;;
+          *) if i=$(id -- "$owner" 2>/dev/null); then part gid; og=$n gn=$m; part uid; ou=$n
+            else case $owner in *[!0-9]*) ;; *) ou=$owner og=$owner gn= ;; esac; fi ;;
+          esac
+          case $group in
+          '') ;;
+          "$gn") if [ -n "$og" ]; then gg=$og; else gg=$g; fi ;;
+          *[!0-9]*) gg=$(getent group "$group"); gg=${gg#*:*:}; gg=${gg%%:*} ;;
+          *) gg=$group ;;
+          esac
+        fi
+        say "owner $ou:$og:$gn"
+        say "group $gg"
+        a=$p
+        while :; do
+          a=${a%/*}
+          [ -n "$a" ] || a=/
+          if [ -e "$a" ] || [ -L "$a" ] || [ "$a" = / ]; then break; fi
+        done
+        # From here on without the links on the way.
+        r=${p#"${a%/}"}
+        cd -P -- "$a" 2>/dev/null && a=$PWD; cd /
+        r=${a%/}$r
+        [ -z "$look" ] || r=$(readlink -f -- "$p")
+        [ "$r" = "$1" ] || say "place $(printf '%s' "$r" | b64)"
+        [ ! -g "$a" ] || say "setgid $(stat -c %g:%G -- "$a")"
+        if [ -d "$a" ]; then k=folder; else k=other; fi
+        if [ ! -w "$a" ] || [ ! -x "$a" ]; then w=no
+        elif [ -k "$a" ] && [ ! -O "$a" ] && [ "$u" != 0 ]; then w=own
+        else w=yes; fi
+        case $a in
+        *[!A-Za-z0-9/._+-]*) say "above $k $w $(printf '%s' "$a" | b64)" ;;
+        *) say "above $k $w =$a" ;;
+        esac
+        if [ "$large" = 1 ] && [ "$h" != "$want" ]; then
+          # Some of it is root's alone.
+          case $u in 0) s=%f ;; *) s=%a ;; esac
+          s=$(stat -f -c "$s %S" -- "$a") && say "free $((${s% *} * ${s#* }))"
+        fi
+        # Root may write to everything else, unless it is mounted read-only.
+        for f in "$p" "$a"; do
+          if [ "$u" = 0 ] && [ -e "$f" ] && [ ! -w "$f" ]; then
+            s=$(lsattr -d -- "$f" 2>/dev/null)
+            case ${s%% *} in *i*) say "immutable $(printf '%s' "$f" | b64)"; break ;; esac
+          fi
+        done
+        # Only of what is to be replaced or removed.
+        if [ -e "$p" ] && { [ "$deep$follow" = 10 ] || [ "$h" != "$want" ]; } && findmnt -nM "$r" >/dev/null 2>&1; then
+          say mounted
+        fi
+        if [ "$deep$follow" = 10 ] && [ "$u" != 0 ] && [ -d "$p" ] && [ ! -L "$p" ]; then
+          # Who may not empty a folder in it could only move it aside.
+          say "within $(find "$p" -type d ! -empty ! \\( -readable -writable -executable \\) \\
+            -printf '%U:%G:%m:%p\\0' -quit 2>/dev/null | b64)"
+        elif [ "$deep$follow" = 11 ] && [ -d "$p" ]; then
+          set -- -name rappel -name none
+          [ -n "$ou" ] && set -- "$@" -o ! -user "$ou"
+          [ -n "$gg" ] && set -- "$@" -o ! -group "$gg"
+          [ -n "$mode" ] && set -- "$@" -o ! -perm "$mode"
+          say "within $({ find -H "$p" -mindepth 1 -ignore_readdir_race ! -type l \\( "$@" \\) \\
+            -printf '%U:%G:%m:%p\\0' 2>/dev/null || printf '!\\0'; } | head -c "$most" | b64)"
+        fi
+        printf '%s\\n' "${said}end"
+        """;
 
     /**
      * The desired content of a file.
@@ -223,19 +216,14 @@ public record PathQuery(
     /** Parses the script's output. */
     public PathState read(ScriptResult reply) throws Failure {
         Map<String, String> output = new HashMap<>();
-        reply.out()
-                .lines()
-                .forEach(line -> {
-                    int space = line.indexOf(' ');
-                    output.put(
-                            space < 0 ? line : line.substring(0, space),
-                            space < 0 ? "" : line.substring(space + 1));
-                });
+        reply.out().lines().forEach(line -> {
+            int space = line.indexOf(' ');
+            output.put(space < 0 ? line : line.substring(0, space), space < 0 ? "" : line.substring(space + 1));
+        });
         if (output.containsKey("denied")) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot access " + path.text())
                     .why(reason(decode(require(output, "denied"))))
-                    .help(
-                            "add `become: true` to the task, or set `become_user` to a user with access");
+                    .help("add `become: true` to the task, or set `become_user` to a user with access");
         }
         if (!reply.ok() || !output.containsKey("end")) {
             throw unexpectedOutput(reply);
@@ -262,12 +250,11 @@ public record PathQuery(
 
     private PathState state(Map<String, String> output) throws Failure {
         String[] mine = require(output, "me").split(":", -1);
-        PathState.Account me =
-                new PathState.Account(
-                        Long.parseLong(mine[0]),
-                        Long.parseLong(mine[1]),
-                        mine[2].isEmpty() ? mine[0] : mine[2],
-                        mine[3].isEmpty() ? mine[1] : mine[3]);
+        PathState.Account me = new PathState.Account(
+                Long.parseLong(mine[0]),
+                Long.parseLong(mine[1]),
+                mine[2].isEmpty() ? mine[0] : mine[2],
+                mine[3].isEmpty() ? mine[1] : mine[3]);
         String[] above = require(output, "above").split(" ", -1);
         List<PathState.Within> within = new ArrayList<>();
         String inside = output.containsKey("within") ? decode(require(output, "within")) : "";
@@ -283,18 +270,14 @@ public record PathQuery(
             }
         }
         return new PathState(
-                Optional.of(
-                        output.containsKey("place")
-                                ? new HostPath(decode(require(output, "place")))
-                                : path),
+                Optional.of(output.containsKey("place") ? new HostPath(decode(require(output, "place"))) : path),
                 entry(output),
                 new NearestParent(
                         new HostPath(decode(above[2])),
                         above[0].equals("folder"),
                         !above[1].equals("no"),
                         above[1].equals("own"),
-                        Optional.ofNullable(output.get("immutable"))
-                                .map(i -> new HostPath(decode(i))),
+                        Optional.ofNullable(output.get("immutable")).map(i -> new HostPath(decode(i))),
                         output.containsKey("mounted"),
                         output.containsKey("free")
                                 ? OptionalLong.of(Long.parseLong(require(output, "free")))
@@ -302,10 +285,7 @@ public record PathQuery(
                         Optional.ofNullable(output.get("setgid")).map(PathQuery::group)),
                 me,
                 owner(require(output, "owner")),
-                rights.group()
-                        .map(name ->
-                                new PathState.Account(
-                                        -1, number(require(output, "group")), "", name)),
+                rights.group().map(name -> new PathState.Account(-1, number(require(output, "group")), "", name)),
                 within,
                 cut,
                 false,
@@ -315,16 +295,13 @@ public record PathQuery(
     private Optional<PathState.Account> owner(String ids) {
         String[] parts = ids.split(":", -1);
         String group = parts.length > 2 && !parts[2].isEmpty() ? parts[2] : parts[1];
-        return rights.owner()
-                .map(name ->
-                        new PathState.Account(number(parts[0]), number(parts[1]), name, group));
+        return rights.owner().map(name -> new PathState.Account(number(parts[0]), number(parts[1]), name, group));
     }
 
     /** Parses {@code gid:name}. */
     private static PathState.Account group(String text) {
         String[] parts = text.split(":", -1);
-        return new PathState.Account(
-                -1, number(parts[0]), "", parts[1].equals("UNKNOWN") ? parts[0] : parts[1]);
+        return new PathState.Account(-1, number(parts[0]), "", parts[1].equals("UNKNOWN") ? parts[0] : parts[1]);
     }
 
     private static long number(String text) {
@@ -338,20 +315,19 @@ public record PathQuery(
         }
         String[] parts = at.split(":", -1);
         int bits = Integer.parseInt(parts[2], 16);
-        PathEntry.Owned owned =
-                new PathEntry.Owned(
-                        Long.parseLong(parts[0]),
-                        Long.parseLong(parts[1]),
-                        parts[4].equals("UNKNOWN") ? parts[0] : parts[4],
-                        parts[5].equals("UNKNOWN") ? parts[1] : parts[5],
-                        bits & 07777);
+        PathEntry.Owned owned = new PathEntry.Owned(
+                Long.parseLong(parts[0]),
+                Long.parseLong(parts[1]),
+                parts[4].equals("UNKNOWN") ? parts[0] : parts[4],
+                parts[5].equals("UNKNOWN") ? parts[1] : parts[5],
+                bits & 07777);
         return switch (bits & 0170000) {
             case 0100000 ->
-                    new PathEntry.RegularFile(
-                            owned,
-                            Long.parseLong(parts[3]),
-                            Optional.ofNullable(output.get("sha256")),
-                            Optional.ofNullable(output.get("text")).flatMap(PathQuery::text64));
+                new PathEntry.RegularFile(
+                        owned,
+                        Long.parseLong(parts[3]),
+                        Optional.ofNullable(output.get("sha256")),
+                        Optional.ofNullable(output.get("text")).flatMap(PathQuery::text64));
             case 0040000 -> new PathEntry.Directory(owned);
             case 0120000 -> new PathEntry.Link(owned, decode(require(output, "target")));
             default -> new PathEntry.Other(owned);
@@ -385,8 +361,10 @@ public record PathQuery(
     /** Decodes UTF-8 text; empty for binary content. */
     static Optional<String> text(byte[] bytes) {
         try {
-            String text =
-                    StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
             return text.indexOf('\0') >= 0 ? Optional.empty() : Optional.of(text);
         } catch (CharacterCodingException e) {
             return Optional.empty();

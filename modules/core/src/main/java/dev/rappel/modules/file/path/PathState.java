@@ -52,7 +52,8 @@ public record PathState(
 
     /** Whether the task's user may create or replace an entry at this path. */
     public boolean mayReplace() {
-        boolean held = above.onlyOwn() && at.permissions().filter(o -> o.uid() != me.uid()).isPresent();
+        boolean held = above.onlyOwn()
+                && at.permissions().filter(o -> o.uid() != me.uid()).isPresent();
         return above.mayWrite() && !held && above.immutable().isEmpty() && !above.mounted();
     }
 
@@ -67,13 +68,11 @@ public record PathState(
     }
 
     PathState place(Optional<HostPath> other) {
-        return new PathState(
-                other, at, above, me, owner, group, within, withinCut, withinLater, source);
+        return new PathState(other, at, above, me, owner, group, within, withinCut, withinLater, source);
     }
 
     public PathState at(PathEntry other) {
-        return new PathState(
-                place, other, above, me, owner, group, within, withinCut, withinLater, source);
+        return new PathState(place, other, above, me, owner, group, within, withinCut, withinLater, source);
     }
 
     PathState above(HostPath directory, boolean writable) {
@@ -81,8 +80,7 @@ public record PathState(
     }
 
     PathState above(NearestParent other) {
-        return new PathState(
-                place, at, other, me, owner, group, within, withinCut, withinLater, source);
+        return new PathState(place, at, other, me, owner, group, within, withinCut, withinLater, source);
     }
 
     public PathState settled() {
@@ -94,17 +92,7 @@ public record PathState(
     }
 
     public PathState from(PathState other) {
-        return new PathState(
-                place,
-                at,
-                above,
-                me,
-                owner,
-                group,
-                within,
-                withinCut,
-                withinLater,
-                Optional.of(other));
+        return new PathState(place, at, above, me, owner, group, within, withinCut, withinLater, Optional.of(other));
     }
 
     /** Returns the default ownership of a new entry, which is the task's user and primary group. */

@@ -33,8 +33,7 @@ public record UploadedContent(FileContent content) implements NewContent {
 
     @Override
     public boolean secret() {
-        return content instanceof FileContent.Inline(Value text, String _, long _)
-                && text instanceof Value.Secret;
+        return content instanceof FileContent.Inline(Value text, String _, long _) && text instanceof Value.Secret;
     }
 
     /**
@@ -51,9 +50,7 @@ public record UploadedContent(FileContent content) implements NewContent {
             case FileContent.Local(var file, String sha256, long _) -> {
                 try {
                     byte[] bytes = Files.readAllBytes(file);
-                    yield Sha256.of(bytes).equals(sha256)
-                            ? PathQuery.text(bytes)
-                            : Optional.empty();
+                    yield Sha256.of(bytes).equals(sha256) ? PathQuery.text(bytes) : Optional.empty();
                 } catch (IOException e) {
                     yield Optional.empty();
                 }
@@ -72,14 +69,7 @@ public record UploadedContent(FileContent content) implements NewContent {
     }
 
     @Override
-    public Step put(
-            HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
-        return new Step.Put(
-                new Upload(
-                        content,
-                        target.text(),
-                        Integer.toOctalString(rights.mode()),
-                        ids,
-                        differs));
+    public Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
+        return new Step.Put(new Upload(content, target.text(), Integer.toOctalString(rights.mode()), ids, differs));
     }
 }

@@ -12,11 +12,11 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
-import dev.rappel.testkit.LocalHost;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.modules.file.CopyArguments;
 import dev.rappel.modules.file.CopyModule;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.Rounds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,24 +36,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code unarchive} with the tar and unzip of this machine, and its rollback. */
 class UnarchiveHereTest {
     /** Odd names, a link, a second name, an empty folder, and one that no entry names. */
-    private static final String TREE =
-            """
-            mkdir -p app/bin 'app/a b' app/empty app/deep/er
-            echo one > app/bin/run
-            chmod 750 app/bin/run
-            printf 'x' > "app/a b/"'q"ü\\x
-            y'
-            ln -s bin/run app/link
-            ln app/bin/run app/second
-            echo deep > app/deep/er/file
-            : > app/none
-            """;
+    private static final String TREE = """
+        mkdir -p app/bin 'app/a b' app/empty app/deep/er
+        echo one > app/bin/run
+        chmod 750 app/bin/run
+        printf 'x' > "app/a b/"'q"ü\\x
+        y'
+        ln -s bin/run app/link
+        ln app/bin/run app/second
+        echo deep > app/deep/er/file
+        : > app/none
+        """;
 
     private static final String LISTING =
             "cd \"$1\" && find . -mindepth 1 -printf '%y %m %P %l\\n' | sort; cat bin/run 2>/dev/null || :";
 
-    @TempDir Path folder;
-    @TempDir Path notes;
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path notes;
 
     private final UnarchiveModule module = new UnarchiveModule();
     private LocalHost host;
@@ -66,12 +68,8 @@ class UnarchiveHereTest {
     }
 
     private String sh(String text, Path where) throws Exception {
-        ScriptResult reply =
-                host.run(
-                        Script.of(
-                                "cd \"$1\" || exit\n" + text,
-                                Duration.ofMinutes(1),
-                                new Value.Text(where.toString())));
+        ScriptResult reply = host.run(
+                Script.of("cd \"$1\" || exit\n" + text, Duration.ofMinutes(1), new Value.Text(where.toString())));
         assertThat(reply.ok()).as(reply.err()).isTrue();
         return reply.out();
     }
@@ -85,16 +83,12 @@ class UnarchiveHereTest {
 
     private ModuleCall<UnarchiveArguments> sent(Path archive, String yaml) throws Exception {
         UnarchiveArguments args =
-                Arguments.of(
-                        UnarchiveArguments.class,
-                        "{src: " + archive + ", dest: " + dest + yaml + "}");
+                Arguments.of(UnarchiveArguments.class, "{src: " + archive + ", dest: " + dest + yaml + "}");
         return new ModuleCall<>(
                 args,
                 Map.of(),
                 Map.of(),
-                Map.of(
-                        "src",
-                        new FileContent.Local(archive, Sha256.of(archive), Files.size(archive))),
+                Map.of("src", new FileContent.Local(archive, Sha256.of(archive), Files.size(archive))),
                 Set.of(),
                 Optional.empty());
     }
@@ -108,19 +102,16 @@ class UnarchiveHereTest {
         ModuleCall<UnarchiveArguments> unpack = sent(tar(TREE, "-cf a.tar app"), "");
         CopyModule copy = new CopyModule();
         ModuleCall<CopyArguments> install =
-                Arguments.call(
-                        CopyArguments.class,
-                        "{host_src: %s/app/bin/run, dest: %s/}".formatted(dest, folder));
+                Arguments.call(CopyArguments.class, "{host_src: %s/app/bin/run, dest: %s/}".formatted(dest, folder));
         PathState seen = Rounds.observe(host, copy, install);
         assertThat(copy.diff(seen, install)).isInstanceOf(Change.Blocked.class);
         var first = (Change.Some<UnpackedState>) Rounds.diff(host, module, unpack);
-        var planned =
-                (Change.Some<PathState>)
-                        copy.diff(copy.predict(seen, install, first.acts()), install);
+        var planned = (Change.Some<PathState>) copy.diff(copy.predict(seen, install, first.acts()), install);
         Rounds.run(host, module, unpack);
         var done = Rounds.run(host, copy, install);
         assertThat(folder.resolve("run")).hasContent("one");
-        assertThat(done.acts().getFirst().line()).isEqualTo(planned.acts().getFirst().line());
+        assertThat(done.acts().getFirst().line())
+                .isEqualTo(planned.acts().getFirst().line());
     }
 
     @ParameterizedTest
@@ -140,9 +131,7 @@ class UnarchiveHereTest {
 
     @Test
     void what_was_there_comes_back() throws Exception {
-        sh(
-                "mkdir bin own; echo old > bin/run; chmod 4711 bin/run; echo mine > own/file; ln -s own link",
-                dest);
+        sh("mkdir bin own; echo old > bin/run; chmod 4711 bin/run; echo mine > own/file; ln -s own link", dest);
         String before = state();
         Path archive = tar(TREE, "-cf a.tar -C app .");
         var round = Rounds.run(host, module, sent(archive, ", mode: '0640'"));
@@ -179,10 +168,8 @@ class UnarchiveHereTest {
     @Test
     void another_content_of_the_same_size_is_noticed() throws Exception {
         Path archive = tar(TREE, "-cf a.tar app");
-        ModuleCall<UnarchiveArguments> call =
-                Arguments.call(
-                        UnarchiveArguments.class,
-                        "{host_src: " + archive + ", dest: " + dest + ", exclude: [app/deep]}");
+        ModuleCall<UnarchiveArguments> call = Arguments.call(
+                UnarchiveArguments.class, "{host_src: " + archive + ", dest: " + dest + ", exclude: [app/deep]}");
         Rounds.run(host, module, call);
         assertThat(dest.resolve("app/deep")).doesNotExist();
         Files.writeString(dest.resolve("app/bin/run"), "two\n");
@@ -202,12 +189,10 @@ class UnarchiveHereTest {
             })
     void the_plan_shows_the_owner_and_group_that_the_files_get(String recorded) throws Exception {
         Path archive = tar("touch file", recorded + " -cf a.tar file");
-        for (String options :
-                List.of("", ", extra_opts: [--no-same-owner]", ", extra_opts: [--numeric-owner]")) {
+        for (String options : List.of("", ", extra_opts: [--no-same-owner]", ", extra_opts: [--numeric-owner]")) {
             var round = Rounds.run(host, module, sent(archive, options));
 
-            assertThat(round.acts().getFirst().description())
-                    .endsWith("1 new, " + sh("find file -printf %u:%g", dest));
+            assertThat(round.acts().getFirst().description()).endsWith("1 new, " + sh("find file -printf %u:%g", dest));
             Rounds.undo(host, round.undo());
         }
     }
@@ -239,8 +224,7 @@ class UnarchiveHereTest {
         Path archive = tar(making, "-tf a.tar");
         assertThat(Rounds.diff(host, module, sent(archive, "")))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("outside the destination"));
+                        Change.Blocked.class, b -> assertThat(b.why()).contains("outside the destination"));
     }
 
     @Test
@@ -249,14 +233,12 @@ class UnarchiveHereTest {
         Files.createSymbolicLink(dest.resolve("bin"), notes);
         assertThat(Rounds.diff(host, module, sent(archive, "")))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).endsWith("would write outside `dest`"));
+                        Change.Blocked.class, b -> assertThat(b.why()).endsWith("would write outside `dest`"));
         Files.delete(dest.resolve("bin"));
         Files.writeString(dest.resolve("bin"), "");
         assertThat(Rounds.diff(host, module, sent(archive, "")))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("is not a directory"));
+                        Change.Blocked.class, b -> assertThat(b.why()).contains("is not a directory"));
         assertThat(Rounds.diff(host, module, sent(archive, ", creates: " + dest + "/bin")))
                 .isInstanceOf(Change.None.class);
     }
@@ -264,9 +246,7 @@ class UnarchiveHereTest {
     @Test
     void what_is_no_archive_says_so() throws Exception {
         Path archive = Files.writeString(folder.resolve("a.tar"), "no tar");
-        assertThat(
-                        org.assertj.core.api.Assertions.catchThrowable(
-                                () -> Rounds.diff(host, module, sent(archive, ""))))
+        assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> Rounds.diff(host, module, sent(archive, ""))))
                 .hasMessageContaining("cannot read the archive " + archive);
     }
 }

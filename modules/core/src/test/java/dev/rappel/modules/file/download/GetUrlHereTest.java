@@ -37,8 +37,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GetUrlHereTest {
     private static final byte[] CONTENT = "new\n".getBytes(StandardCharsets.UTF_8);
 
-    @TempDir Path folder;
-    @TempDir Path notes;
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path notes;
 
     private final GetUrlModule module = new GetUrlModule();
     private final List<String> seen = new CopyOnWriteArrayList<>();
@@ -76,8 +79,7 @@ class GetUrlHereTest {
         } else if (path.equals("/none")) {
             exchange.sendResponseHeaders(404, -1);
         } else {
-            byte[] body =
-                    path.startsWith("/sums") ? sums.getBytes(StandardCharsets.UTF_8) : CONTENT;
+            byte[] body = path.startsWith("/sums") ? sums.getBytes(StandardCharsets.UTF_8) : CONTENT;
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }
@@ -102,12 +104,7 @@ class GetUrlHereTest {
                         text = text.replace("command -v " + program, "false");
                     }
                 }
-                return super.run(
-                        new Script(
-                                text,
-                                script.parameters(),
-                                script.environment(),
-                                script.deadline()));
+                return super.run(new Script(text, script.parameters(), script.environment(), script.deadline()));
             }
         };
     }
@@ -116,19 +113,13 @@ class GetUrlHereTest {
     @ValueSource(strings = {"curl", "wget"})
     void a_file_comes_with_its_rights_and_goes_again(String program) throws Exception {
         LocalHost host = with(program);
-        ModuleCall<GetUrlArguments> call =
-                call(
-                        "/closed/a%20b?c=[1]",
-                        """
-                        , checksum: SHA256:%s, mode: "0640", headers: {X-Team: "a b"}, url_username: ops,
-                        url_password: 'p"w\\ 2'\
-                        """
-                                .formatted(Sha256.of(CONTENT)));
+        ModuleCall<GetUrlArguments> call = call("/closed/a%20b?c=[1]", """
+            , checksum: SHA256:%s, mode: "0640", headers: {X-Team: "a b"}, url_username: ops,
+            url_password: 'p"w\\ 2'\
+            """.formatted(Sha256.of(CONTENT)));
         var round = Rounds.run(host, module, call);
         assertThat(folder.resolve("f")).hasBinaryContent(CONTENT);
-        assertThat(
-                        PosixFilePermissions.toString(
-                                Files.getPosixFilePermissions(folder.resolve("f"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("f"))))
                 .isEqualTo("rw-r-----");
         assertThat(round.acts().getFirst().kind()).isEqualTo(Act.Kind.CREATE);
         assertThat(seen)
@@ -144,13 +135,8 @@ class GetUrlHereTest {
     void what_is_not_right_never_takes_its_place(String program) throws Exception {
         Path file = Files.writeString(folder.resolve("f"), "old\n");
         LocalHost host = with(program);
-        assertThatThrownBy(() ->
-                        Rounds.run(
-                                host,
-                                module,
-                                call("/", ", checksum: 'sha256:" + "0".repeat(64) + "'")))
-                .hasStackTraceContaining(
-                        "the server gave a file with the sha256 " + Sha256.of(CONTENT));
+        assertThatThrownBy(() -> Rounds.run(host, module, call("/", ", checksum: 'sha256:" + "0".repeat(64) + "'")))
+                .hasStackTraceContaining("the server gave a file with the sha256 " + Sha256.of(CONTENT));
         assertThatThrownBy(() -> Rounds.run(host, module, call("/none", ", force: true")))
                 .hasStackTraceContaining("404");
         assertThat(file).hasContent("old\n");
@@ -188,9 +174,7 @@ class GetUrlHereTest {
     void a_published_hash_is_looked_up(String program) throws Exception {
         LocalHost host = with(program);
         String hash = Sha256.of(CONTENT);
-        sums =
-                "%s  other\r\n%s *./app.tar\r\n"
-                        .formatted("0".repeat(64), hash.toUpperCase(Locale.ROOT));
+        sums = "%s  other\r\n%s *./app.tar\r\n".formatted("0".repeat(64), hash.toUpperCase(Locale.ROOT));
         Rounds.run(host, module, published("sha256"));
         assertThat(folder.resolve("f")).hasBinaryContent(CONTENT);
         assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
@@ -198,8 +182,7 @@ class GetUrlHereTest {
         assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
         assertThat(fetched()).isEqualTo(1);
         // The file is there, but nobody knows whether it is the right one.
-        assertThat(Rounds.diff(with(), module, published("sha256")))
-                .isInstanceOf(Change.Some.class);
+        assertThat(Rounds.diff(with(), module, published("sha256"))).isInstanceOf(Change.Some.class);
         sums = "1".repeat(64) + "  app.tar\n";
         assertThatThrownBy(() -> Rounds.run(host, module, published("sha256")))
                 .hasStackTraceContaining("a file with the sha256 " + hash + ", not 111");
@@ -212,19 +195,13 @@ class GetUrlHereTest {
     /** Hashes often come from the makers' server, and the file from one of the own house. */
     @ParameterizedTest
     @ValueSource(strings = {"curl", "wget"})
-    void another_server_that_publishes_the_hash_is_told_no_secrets(String program)
-            throws Exception {
+    void another_server_that_publishes_the_hash_is_told_no_secrets(String program) throws Exception {
         sums = Sha256.of(CONTENT);
-        Rounds.run(
-                with(program),
-                module,
-                call(
-                        "/closed/app",
-                        """
-                        , checksum: 'sha256:http://localhost:%d/sums', headers: {X-Team: a}, url_username: ops,
-                        url_password: 'p"w\\ 2'\
-                        """
-                                .formatted(server.getAddress().getPort())));
+        Rounds.run(with(program), module, call("/closed/app", """
+            , checksum: 'sha256:http://localhost:%d/sums', headers: {X-Team: a}, url_username: ops,
+            url_password: 'p"w\\ 2'\
+            """.formatted(
+                        server.getAddress().getPort())));
         assertThat(seen)
                 .contains("/closed/app a", "user for /closed/app", "/sums null")
                 .doesNotContain("user for /sums");
@@ -246,8 +223,7 @@ class GetUrlHereTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"sha256:12", "12", "sha3:12", "sha256:file:///x", "sha256:http://a:b@c/d"})
+    @ValueSource(strings = {"sha256:12", "12", "sha3:12", "sha256:file:///x", "sha256:http://a:b@c/d"})
     void what_is_no_checksum_is_refused(String checksum) {
         assertThatThrownBy(() -> call("/", ", checksum: '" + checksum + "'"))
                 .hasStackTraceContaining("64 hexadecimal digits");
@@ -261,26 +237,18 @@ class GetUrlHereTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "SHA256 (app.tar) = ",
-                "SHA256 (./app.tar) = ",
-                "SHA256(app.tar)= ",
-                "SHA2-256(app.tar)= "
-            })
+    @ValueSource(strings = {"SHA256 (app.tar) = ", "SHA256 (./app.tar) = ", "SHA256(app.tar)= ", "SHA2-256(app.tar)= "})
     void a_tagged_hash_is_chosen_by_name_and_algorithm(String prefix) throws Exception {
         String wrong = "0".repeat(64);
-        sums =
-                String.join(
-                        "\r\n",
-                        "Hash: SHA256",
-                        "SHA3-256 (app.tar) = " + wrong,
-                        "MD5 (app.tar) = " + "0".repeat(32),
-                        "SHA256 (other (1).tar) = " + wrong,
-                        prefix + Sha256.of(CONTENT));
+        sums = String.join(
+                "\r\n",
+                "Hash: SHA256",
+                "SHA3-256 (app.tar) = " + wrong,
+                "MD5 (app.tar) = " + "0".repeat(32),
+                "SHA256 (other (1).tar) = " + wrong,
+                prefix + Sha256.of(CONTENT));
         Rounds.run(with("curl"), module, published("sha256"));
         assertThat(folder.resolve("f")).hasBinaryContent(CONTENT);
-        assertThat(Rounds.diff(with("curl"), module, published("sha256")))
-                .isInstanceOf(Change.None.class);
+        assertThat(Rounds.diff(with("curl"), module, published("sha256"))).isInstanceOf(Change.None.class);
     }
 }

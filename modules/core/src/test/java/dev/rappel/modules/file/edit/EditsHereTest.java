@@ -20,8 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lineinfile} and {@code blockinfile} on a real file system, and their rollback. */
 class EditsHereTest {
-    @TempDir Path folder;
-    @TempDir Path notes;
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path notes;
 
     private final LineinfileModule lineinfile = new LineinfileModule();
     private final BlockinfileModule blockinfile = new BlockinfileModule();
@@ -33,8 +36,7 @@ class EditsHereTest {
     }
 
     private ModuleCall<LineinfileArguments> line(String yaml, String... secret) {
-        return Arguments.call(
-                LineinfileArguments.class, "{path: " + folder + "/f, " + yaml + "}", secret);
+        return Arguments.call(LineinfileArguments.class, "{path: " + folder + "/f, " + yaml + "}", secret);
     }
 
     @Test
@@ -42,19 +44,15 @@ class EditsHereTest {
         Path file = Files.writeString(folder.resolve("f"), "a\nb\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         var line = Rounds.run(host, lineinfile, line("line: ü, insertafter: a"));
-        var block =
-                Rounds.run(
-                        host,
-                        blockinfile,
-                        Arguments.call(
-                                BlockinfileArguments.class,
-                                "{path: " + file + ", block: x, marker: '# {mark}'}"));
+        var block = Rounds.run(
+                host,
+                blockinfile,
+                Arguments.call(BlockinfileArguments.class, "{path: " + file + ", block: x, marker: '# {mark}'}"));
         assertThat(file).hasContent("a\nü\nb\n# BEGIN\nx\n# END\n");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-r-----");
         assertThat(line.acts().getFirst().difference())
-                .contains(
-                        new Act.Difference(new Value.Text("a\nb\n"), new Value.Text("a\nü\nb\n")));
+                .contains(new Act.Difference(new Value.Text("a\nb\n"), new Value.Text("a\nü\nb\n")));
         Rounds.undo(host, block.undo());
         Rounds.undo(host, line.undo());
         assertThat(file).hasContent("a\nb\n");
@@ -69,20 +67,19 @@ class EditsHereTest {
         var round = Rounds.run(host, lineinfile, line("line: b"));
         assertThat(Files.isSymbolicLink(link)).isTrue();
         assertThat(real).hasContent("a\nb\n");
-        assertThat(round.acts().getFirst().subject()).isEqualTo(real.toRealPath().toString());
+        assertThat(round.acts().getFirst().subject())
+                .isEqualTo(real.toRealPath().toString());
         Rounds.undo(host, round.undo());
         assertThat(real).hasContent("a\n");
         Files.delete(real);
         assertThat(Rounds.diff(host, lineinfile, line("line: b, create: true")))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).endsWith("is a link to real/file"));
+                        Change.Blocked.class, b -> assertThat(b.why()).endsWith("is a link to real/file"));
     }
 
     @Test
     void a_new_file_is_made_only_where_the_task_says_so() throws Exception {
-        assertThat(Rounds.diff(host, lineinfile, line("line: b")))
-                .isInstanceOf(Change.Blocked.class);
+        assertThat(Rounds.diff(host, lineinfile, line("line: b"))).isInstanceOf(Change.Blocked.class);
         assertThat(Rounds.diff(host, lineinfile, line("line: b, state: absent")))
                 .isInstanceOf(Change.None.class);
         var round = Rounds.run(host, lineinfile, line("line: b, create: true, mode: '0600'"));
@@ -95,10 +92,7 @@ class EditsHereTest {
     void a_text_that_its_check_refuses_never_takes_its_place() throws Exception {
         Path file = Files.writeString(folder.resolve("f"), "good\n");
         assertThatThrownBy(() ->
-                        Rounds.run(
-                                host,
-                                lineinfile,
-                                line("line: bad, regexp: good, validate: 'grep -q good %s'")))
+                        Rounds.run(host, lineinfile, line("line: bad, regexp: good, validate: 'grep -q good %s'")))
                 .hasMessageContaining("does not accept the new file");
         assertThat(file).hasContent("good\n");
     }
@@ -106,21 +100,18 @@ class EditsHereTest {
     @Test
     void what_would_change_again_in_each_run_is_refused() throws Exception {
         Files.writeString(folder.resolve("f"), "k=1\nk=2\n");
-        for (String yaml :
-                List.of(
-                        "line: j=3, regexp: ^k",
-                        "line: '\\1x', regexp: '^(.*)$', backrefs: true")) {
+        for (String yaml : List.of("line: j=3, regexp: ^k", "line: '\\1x', regexp: '^(.*)$', backrefs: true")) {
             assertThat(Rounds.diff(host, lineinfile, line(yaml)))
                     .isInstanceOfSatisfying(
-                            Change.Blocked.class,
-                            b -> assertThat(b.why()).startsWith("each run would change"));
+                            Change.Blocked.class, b -> assertThat(b.why()).startsWith("each run would change"));
         }
     }
 
     @Test
     void a_secret_line_hides_the_whole_difference() throws Exception {
         Files.writeString(folder.resolve("f"), "a\n");
-        assertThat(Rounds.diff(host, lineinfile, line("line: password=hunter2", "line")).toString())
+        assertThat(Rounds.diff(host, lineinfile, line("line: password=hunter2", "line"))
+                        .toString())
                 .contains("content, secret")
                 .doesNotContain("hunter2");
     }

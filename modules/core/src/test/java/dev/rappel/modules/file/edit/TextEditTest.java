@@ -11,12 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The texts that {@code lineinfile} and {@code blockinfile} make, by Ansible's rules. */
 class TextEditTest {
     private static String line(String yaml, String text) {
-        return Arguments.of(LineinfileArguments.class, "{path: /f, " + yaml + "}").edit(text);
+        return Arguments.of(LineinfileArguments.class, "{path: /f, " + yaml + "}")
+                .edit(text);
     }
 
     private static String block(String yaml, String text) {
-        return Arguments.of(
-                        BlockinfileArguments.class, "{path: /f, marker: '# {mark}', " + yaml + "}")
+        return Arguments.of(BlockinfileArguments.class, "{path: /f, marker: '# {mark}', " + yaml + "}")
                 .edit(text);
     }
 
@@ -118,8 +118,7 @@ class TextEditTest {
     @Test
     void a_marker_without_its_other_half_is_not_guessed_about() {
         BlockinfileArguments args =
-                Arguments.of(
-                        BlockinfileArguments.class, "{path: /f, block: x, marker: '# {mark}'}");
+                Arguments.of(BlockinfileArguments.class, "{path: /f, block: x, marker: '# {mark}'}");
         assertThat(args.obstacle("a\n# BEGIN\nb\n")).isPresent();
         assertThat(args.obstacle("# END\n# BEGIN\n")).isPresent();
         assertThat(args.obstacle("a\n# BEGIN\nb\n# END\n")).isEmpty();

@@ -16,39 +16,31 @@ import org.junit.jupiter.api.Test;
 /** The rights of a user once root has done the acts of earlier tasks. */
 final class PathPredictionTest {
     private static final PathState.Account ROOT = new PathState.Account(0, 0, "root", "root");
-    private static final PathState.Account DEPLOY =
-            new PathState.Account(1000, 1000, "deploy", "deploy");
+    private static final PathState.Account DEPLOY = new PathState.Account(1000, 1000, "deploy", "deploy");
     private static final PathEntry.Owned ROOTS = new PathEntry.Owned(0, 0, "root", "root", 0755);
 
     private final FileModule file = new FileModule();
 
     /** A task of root's that gives a folder to deploy, or lets everybody write. */
-    private List<Act> folder(
-            String path, PathEntry there, String above, Optional<String> owner, String mode) {
-        ModuleCall<FileArguments> call =
-                ModuleCall.of(
-                        new FileArguments(
-                                path,
-                                Optional.of(FileArguments.State.DIRECTORY),
-                                Optional.empty(),
-                                owner,
-                                Optional.empty(),
-                                FileMode.parse(mode),
-                                false,
-                                false,
-                                true,
-                                Optional.empty(),
-                                Optional.empty()));
+    private List<Act> folder(String path, PathEntry there, String above, Optional<String> owner, String mode) {
+        ModuleCall<FileArguments> call = ModuleCall.of(new FileArguments(
+                path,
+                Optional.of(FileArguments.State.DIRECTORY),
+                Optional.empty(),
+                owner,
+                Optional.empty(),
+                FileMode.parse(mode),
+                false,
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty()));
         PathState state = state(path, there, above, ROOT, owner.map(_ -> DEPLOY));
         return ((Change.Some<PathState>) file.diff(state, call)).acts();
     }
 
     private static PathState state(
-            String path,
-            PathEntry there,
-            String above,
-            PathState.Account me,
-            Optional<PathState.Account> owner) {
+            String path, PathEntry there, String above, PathState.Account me, Optional<PathState.Account> owner) {
         return new PathState(
                 Optional.of(new HostPath(path)),
                 there,
@@ -72,20 +64,18 @@ final class PathPredictionTest {
 
     /** Whether deploy may make a folder there after these acts. */
     private boolean mayMake(String path, String above, List<Act> earlier) {
-        ModuleCall<FileArguments> call =
-                ModuleCall.of(
-                        new FileArguments(
-                                path,
-                                Optional.of(FileArguments.State.DIRECTORY),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                false,
-                                false,
-                                true,
-                                Optional.empty(),
-                                Optional.empty()));
+        ModuleCall<FileArguments> call = ModuleCall.of(new FileArguments(
+                path,
+                Optional.of(FileArguments.State.DIRECTORY),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty()));
         PathState state = state(path, new PathEntry.Absent(), above, DEPLOY, Optional.empty());
         return file.diff(file.predict(state, call, earlier), call) instanceof Change.Some;
     }
@@ -103,41 +93,35 @@ final class PathPredictionTest {
 
     @Test
     void the_folders_above_a_new_one_are_its_owners_too() {
-        List<Act> made =
-                folder("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.of("deploy"), "0750");
+        List<Act> made = folder("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.of("deploy"), "0750");
         assertThat(mayMake("/srv/app/a/b", "/srv", made)).isTrue();
         assertThat(mayMake("/srv/app/b/c", "/srv", made)).isTrue();
         assertThat(mayMake("/srv/c", "/srv", made)).isFalse();
-        List<Act> roots =
-                folder("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.empty(), "");
+        List<Act> roots = folder("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.empty(), "");
         assertThat(mayMake("/srv/app/b", "/srv", roots)).isFalse();
     }
 
     @Test
     void what_a_folder_will_hold_is_known_only_once_earlier_tasks_have_filled_it() {
-        ModuleCall<FileArguments> call =
-                ModuleCall.of(
-                        new FileArguments(
-                                "/srv/app",
-                                Optional.of(FileArguments.State.DIRECTORY),
-                                Optional.empty(),
-                                Optional.of("deploy"),
-                                Optional.empty(),
-                                Optional.empty(),
-                                true,
-                                false,
-                                true,
-                                Optional.empty(),
-                                Optional.empty()));
-        PathState there =
-                state("/srv/app", new PathEntry.Directory(ROOTS), "/srv", ROOT, Optional.of(DEPLOY));
+        ModuleCall<FileArguments> call = ModuleCall.of(new FileArguments(
+                "/srv/app",
+                Optional.of(FileArguments.State.DIRECTORY),
+                Optional.empty(),
+                Optional.of("deploy"),
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty()));
+        PathState there = state("/srv/app", new PathEntry.Directory(ROOTS), "/srv", ROOT, Optional.of(DEPLOY));
         assertThat(recursed(there, call, "/srv/app/f")).isInstanceOf(Change.Blocked.class);
         assertThat(recursed(there, call, "tar")).isInstanceOf(Change.Blocked.class);
         assertThat(recursed(there, call, "/srv/app2")).isInstanceOf(Change.Some.class);
     }
 
-    private Change<PathState> recursed(
-            PathState there, ModuleCall<FileArguments> call, String subject) {
+    private Change<PathState> recursed(PathState there, ModuleCall<FileArguments> call, String subject) {
         List<Act> earlier = List.of(Act.quiet(Act.Kind.CREATE, subject, "new"));
         return file.diff(file.predict(there, call, earlier), call);
     }

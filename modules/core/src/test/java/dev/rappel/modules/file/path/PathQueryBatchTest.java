@@ -22,8 +22,11 @@ class PathQueryBatchTest {
     /** In place of the programs: whoever starts one has not read what is known. */
     private static final String NO_PROCESS = "stat() { exit 9; }; sha256sum() { exit 9; }\n";
 
-    @TempDir Path folder;
-    @TempDir Path notes;
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path notes;
 
     @BeforeEach
     void files() throws Exception {
@@ -41,20 +44,14 @@ class PathQueryBatchTest {
         return new PathQuery(
                 new HostPath(folder.resolve(name).toString()),
                 follow,
-                wanted.map(text ->
-                        new PathQuery.Wanted(
-                                Sha256.of(text.getBytes(StandardCharsets.UTF_8)), 0, 1000)),
+                wanted.map(text -> new PathQuery.Wanted(Sha256.of(text.getBytes(StandardCharsets.UTF_8)), 0, 1000)),
                 FileOwnership.ANY,
                 false);
     }
 
     private static Script after(String first, Script script) {
         return new Script(
-                first + script.text(),
-                script.parameters(),
-                script.environment(),
-                script.deadline(),
-                script.impact());
+                first + script.text(), script.parameters(), script.environment(), script.deadline(), script.impact());
     }
 
     @Test
@@ -93,13 +90,7 @@ class PathQueryBatchTest {
     void nothing_is_asked_ahead_for_one_file_or_what_the_kernel_makes_up() {
         Script small = query("small", false, Optional.empty()).script();
         Script kernel =
-                new PathQuery(
-                                new HostPath("/proc/kmsg"),
-                                false,
-                                Optional.empty(),
-                                FileOwnership.ANY,
-                                false)
-                        .script();
+                new PathQuery(new HostPath("/proc/kmsg"), false, Optional.empty(), FileOwnership.ANY, false).script();
         assertThat(FileStatusBatch.ask(List.of(small, small, kernel))).isEmpty();
     }
 }

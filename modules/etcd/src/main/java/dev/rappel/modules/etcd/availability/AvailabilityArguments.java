@@ -9,22 +9,25 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.availability}. */
 public record AvailabilityArguments(
-        @Doc("`watched`: monitor the cluster from now until the end of the run.")
-                @DefaultValue("watched")
-                State state,
-        @Doc(
-                        "The interval between probes of each member. Probes are staggered, so three members give three times the resolution.")
-                @DefaultValue("25ms")
-                @ExampleValue("100ms")
-                Duration every,
+        @Doc("`watched`: monitor the cluster from now until the end of the run.") @DefaultValue("watched")
+        State state,
+
+        @Doc("The interval between probes of each member. Probes are staggered, so three members give three times"
+                + " the resolution.")
+        @DefaultValue("25ms")
+        @ExampleValue("100ms")
+        Duration every,
+
         @Doc("Whether to probe writes as well. Only `write_key` is written.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean writes,
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean writes,
+
         @Doc("The key for write probes. It is not deleted afterwards, and nothing else may use it.")
-                @DefaultValue("rappel/availability")
-                @ExampleValue("ops/probe")
-                String writeKey,
+        @DefaultValue("rappel/availability")
+        @ExampleValue("ops/probe")
+        String writeKey,
+
         @FlattenedRecord MemberAccess access) {
 
     private static final Duration MIN_INTERVAL = Duration.ofMillis(5);

@@ -18,8 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Monitors the cluster's availability to clients, from this task until the end of the run. */
-public final class AvailabilityModule
-        implements Module<AvailabilityArguments, AvailabilityModule.State> {
+public final class AvailabilityModule implements Module<AvailabilityArguments, AvailabilityModule.State> {
     /** Whether monitoring has started. */
     public record State(boolean watched) {}
 
@@ -27,25 +26,21 @@ public final class AvailabilityModule
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
 
     public static final ModuleSpec<AvailabilityArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.availability",
-                    AvailabilityArguments.class,
-                    """
-                    Monitors the cluster's availability to clients from this task until the end \
-                    of the run, with continuous linearizable reads through every member and \
-                    optional writes to one key. A read that fails on one member is retried on \
-                    the others, and counts as an error if none answers within two seconds. The \
-                    final report shows errors, the longest gap between answers, elections and \
-                    each member's downtime, by phase. Each host of a roll is one phase, the \
-                    leadership transfers of a roll are another, and so is each other task.\
-                    """,
-                    """
-                    - name: Monitor availability
-                      etcd.availability:
-                        every: 25ms
-                      become: true
-                      run_once: true
-                    """);
+            ModuleSpec.of("etcd.availability", AvailabilityArguments.class, """
+                Monitors the cluster's availability to clients from this task until the end \
+                of the run, with continuous linearizable reads through every member and \
+                optional writes to one key. A read that fails on one member is retried on \
+                the others, and counts as an error if none answers within two seconds. The \
+                final report shows errors, the longest gap between answers, elections and \
+                each member's downtime, by phase. Each host of a roll is one phase, the \
+                leadership transfers of a roll are another, and so is each other task.\
+                """, """
+                - name: Monitor availability
+                  etcd.availability:
+                    every: 25ms
+                  become: true
+                  run_once: true
+                """);
 
     @Override
     public ModuleSpec<AvailabilityArguments> spec() {
@@ -62,15 +57,14 @@ public final class AvailabilityModule
         return state.watched
                 ? new Change.None<>()
                 : new Change.Some<>(
-                        List.of(
-                                Act.quiet(
-                                        Act.Kind.CHECK,
-                                        NAME,
-                                        "watched during the run"
-                                                + (call.args().writes()
-                                                        ? ", with writes to "
-                                                                + call.args().writeKey()
-                                                        : ""))),
+                        List.of(Act.quiet(
+                                Act.Kind.CHECK,
+                                NAME,
+                                "watched during the run"
+                                        + (call.args().writes()
+                                                ? ", with writes to "
+                                                        + call.args().writeKey()
+                                                : ""))),
                         new State(true),
                         Set.of());
     }
@@ -79,15 +73,12 @@ public final class AvailabilityModule
     public Value.MapValue act(HostAccess host, ModuleCall<AvailabilityArguments> call, Act act)
             throws Failure, InterruptedException {
         List<HostAccess> members = host.partitionHosts();
-        AtomicReference<Optional<AvailabilityProber>> started =
-                new AtomicReference<>(Optional.empty());
-        host.startBackground(
-                NAME,
-                () -> {
-                    AvailabilityProber prober = AvailabilityProber.start(members, call);
-                    started.set(Optional.of(prober));
-                    return prober;
-                });
+        AtomicReference<Optional<AvailabilityProber>> started = new AtomicReference<>(Optional.empty());
+        host.startBackground(NAME, () -> {
+            AvailabilityProber prober = AvailabilityProber.start(members, call);
+            started.set(Optional.of(prober));
+            return prober;
+        });
         Optional<AvailabilityProber> prober = Objects.requireNonNull(started.get());
         if (prober.isPresent()) {
             // Wait for the probes to start, so that they cover all of the next task.
@@ -97,8 +88,7 @@ public final class AvailabilityModule
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<AvailabilityArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<AvailabilityArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
     }
 

@@ -47,8 +47,7 @@ final class AvailabilityProber implements BackgroundTask {
         firstAttempts = new CountDownLatch(hosts.size());
     }
 
-    static AvailabilityProber start(
-            List<HostAccess> hosts, ModuleCall<AvailabilityArguments> call) {
+    static AvailabilityProber start(List<HostAccess> hosts, ModuleCall<AvailabilityArguments> call) {
         AvailabilityProber prober = new AvailabilityProber(hosts, call);
         for (int i = 0; i < prober.members.size(); i++) {
             int number = i;
@@ -70,16 +69,13 @@ final class AvailabilityProber implements BackgroundTask {
     }
 
     private void begin(String name, Loop loop) {
-        threads.add(
-                Thread.ofVirtual()
-                        .name(name)
-                        .start(() -> {
-                            try {
-                                loop.run();
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt(); // the prober is stopping
-                            }
-                        }));
+        threads.add(Thread.ofVirtual().name(name).start(() -> {
+            try {
+                loop.run();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt(); // the prober is stopping
+            }
+        }));
     }
 
     private void ask(int number) throws InterruptedException {
@@ -118,12 +114,11 @@ final class AvailabilityProber implements BackgroundTask {
             } else if (!stopped) {
                 retryOnOthers(number, begun);
             }
-            Thread.sleep(
-                    untilNextProbe(
-                            Duration.ofNanos(System.nanoTime() - start),
-                            answer.isPresent() ? Duration.ZERO : FAILURE_BACKOFF,
-                            args.every().multipliedBy(number).dividedBy(members.size()),
-                            args.every()));
+            Thread.sleep(untilNextProbe(
+                    Duration.ofNanos(System.nanoTime() - start),
+                    answer.isPresent() ? Duration.ZERO : FAILURE_BACKOFF,
+                    args.every().multipliedBy(number).dividedBy(members.size()),
+                    args.every()));
         }
     }
 
@@ -150,8 +145,7 @@ final class AvailabilityProber implements BackgroundTask {
         }
     }
 
-    private Optional<RevisionAndTerm> read(ProbeConnection member, Duration deadline)
-            throws InterruptedException {
+    private Optional<RevisionAndTerm> read(ProbeConnection member, Duration deadline) throws InterruptedException {
         try {
             return Optional.of(member.read(deadline));
         } catch (Failure | RuntimeException e) {
@@ -175,8 +169,7 @@ final class AvailabilityProber implements BackgroundTask {
             if (stopped || left.isNegative() || left.isZero()) {
                 break;
             }
-            Optional<RevisionAndTerm> answer =
-                    read(other, left.compareTo(CALL_TIMEOUT) < 0 ? left : CALL_TIMEOUT);
+            Optional<RevisionAndTerm> answer = read(other, left.compareTo(CALL_TIMEOUT) < 0 ? left : CALL_TIMEOUT);
             if (answer.isPresent()) {
                 recorder.served(begun, System.nanoTime(), answer.get().term());
                 return;
@@ -209,9 +202,7 @@ final class AvailabilityProber implements BackgroundTask {
     @Override
     public void phase(String host, String task, String module, boolean rolling) {
         boolean handsOver = rolling && module.equals(LeaderStepDownModule.SPEC.name());
-        recorder.phase(
-                handsOver ? HAND_OVER : rolling && !host.isEmpty() ? host : task,
-                System.nanoTime());
+        recorder.phase(handsOver ? HAND_OVER : rolling && !host.isEmpty() ? host : task, System.nanoTime());
     }
 
     @Override

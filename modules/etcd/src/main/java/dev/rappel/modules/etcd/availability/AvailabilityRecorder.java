@@ -108,11 +108,10 @@ final class AvailabilityRecorder {
         PhaseStatistics last = sample;
         sample = new PhaseStatistics();
         success.ifPresent(before -> last.gap(Duration.ofNanos(Math.max(0, now - before))));
-        ResultBuilder figures =
-                new ResultBuilder()
-                        .put("latency_ms", new Value.Decimal(last.latencies.p99().toNanos() / 1e6))
-                        .put("gap_ms", last.gap.toMillis())
-                        .put("errors", last.errors);
+        ResultBuilder figures = new ResultBuilder()
+                .put("latency_ms", new Value.Decimal(last.latencies.p99().toNanos() / 1e6))
+                .put("gap_ms", last.gap.toMillis())
+                .put("errors", last.errors);
         // The term is unknown until the first response.
         return (term > 0 ? figures.put("term", Long.toString(term)) : figures).fields();
     }
@@ -125,8 +124,7 @@ final class AvailabilityRecorder {
             long write = writeSuccess.orElse(start);
             at(write, now).writeGap(Duration.ofNanos(now - write));
         }
-        memberSuccess.forEach(
-                (host, before) -> at(before, now).memberGap(host, Duration.ofNanos(now - before)));
+        memberSuccess.forEach((host, before) -> at(before, now).memberGap(host, Duration.ofNanos(now - before)));
         current().nanos += now - begins.getLast().at();
     }
 

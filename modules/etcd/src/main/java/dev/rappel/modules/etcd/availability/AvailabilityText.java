@@ -18,7 +18,8 @@ final class AvailabilityText {
     private static final Duration MIN_OUTAGE = Duration.ofMillis(250);
 
     private static final String LEGEND =
-            "(gap: the longest time that no member answered a read; away: the longest time that a single member did not)";
+            "(gap: the longest time that no member answered a read; away: the longest time that a single member did"
+                    + " not)";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final double MILLIS = 1e3;
@@ -44,18 +45,14 @@ final class AvailabilityText {
      * @param every the probe interval, which is added to the threshold for reporting a member's gap
      */
     static List<String> table(
-            PhaseStatistics total,
-            SequencedMap<String, PhaseStatistics> phases,
-            boolean writes,
-            Duration every) {
+            PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases, boolean writes, Duration every) {
         Duration away = every.plus(MIN_OUTAGE);
         List<List<String>> rows = new ArrayList<>();
-        rows.add(
-                cells(
-                        writes,
-                        List.of("phase", "time", "probes", "errors", "longest gap", "p99"),
-                        List.of("writes", "failed", "longest gap"),
-                        List.of("elections", "away")));
+        rows.add(cells(
+                writes,
+                List.of("phase", "time", "probes", "errors", "longest gap", "p99"),
+                List.of("writes", "failed", "longest gap"),
+                List.of("elections", "away")));
         phases.forEach((name, statistics) -> rows.add(row(name, statistics, writes, away)));
         rows.add(row("all", total, writes, away));
         int columns = rows.getFirst().size();
@@ -71,8 +68,7 @@ final class AvailabilityText {
         return lines;
     }
 
-    private static List<String> row(
-            String name, PhaseStatistics statistics, boolean writes, Duration away) {
+    private static List<String> row(String name, PhaseStatistics statistics, boolean writes, Duration away) {
         return cells(
                 writes,
                 List.of(
@@ -82,10 +78,7 @@ final class AvailabilityText {
                         count(statistics.errors),
                         time(statistics.gap),
                         time(statistics.latencies.p99())),
-                List.of(
-                        count(statistics.writes),
-                        count(statistics.writeErrors),
-                        time(statistics.writeGap)),
+                List.of(count(statistics.writes), count(statistics.writeErrors), time(statistics.writeGap)),
                 List.of(
                         count(statistics.leaderChanges),
                         statistics.memberGaps.entrySet().stream()
@@ -94,8 +87,7 @@ final class AvailabilityText {
                                 .collect(Collectors.joining(", "))));
     }
 
-    private static List<String> cells(
-            boolean writes, List<String> reads, List<String> ofWrites, List<String> rest) {
+    private static List<String> cells(boolean writes, List<String> reads, List<String> ofWrites, List<String> rest) {
         List<String> cells = new ArrayList<>(reads);
         if (writes) {
             cells.addAll(ofWrites);
@@ -115,12 +107,13 @@ final class AvailabilityText {
         return line.toString().stripTrailing();
     }
 
-    static Value.MapValue fields(
-            PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases) {
+    static Value.MapValue fields(PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases) {
         List<Value> items = new ArrayList<>();
-        phases.forEach((name, statistics) ->
-                items.add(numbers(new ResultBuilder().put("phase", name), statistics).fields()));
-        return numbers(new ResultBuilder(), total).put("phases", new Value.ListValue(items)).fields();
+        phases.forEach((name, statistics) -> items.add(
+                numbers(new ResultBuilder().put("phase", name), statistics).fields()));
+        return numbers(new ResultBuilder(), total)
+                .put("phases", new Value.ListValue(items))
+                .fields();
     }
 
     private static ResultBuilder numbers(ResultBuilder into, PhaseStatistics statistics) {

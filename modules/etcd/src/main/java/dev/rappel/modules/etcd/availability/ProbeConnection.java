@@ -19,8 +19,7 @@ final class ProbeConnection {
 
     private final HostAccess host;
     private final MemberAccess access;
-    private final AtomicReference<Optional<EtcdClient>> open =
-            new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<EtcdClient>> open = new AtomicReference<>(Optional.empty());
     private final AtomicLong cluster;
     private volatile boolean healthy;
     private volatile boolean closed;
@@ -148,8 +147,7 @@ final class ProbeConnection {
     }
 
     private EtcdClient client() throws Failure {
-        return rpc().orElseThrow(() ->
-                Failure.of(Failure.Kind.UNREACHABLE, "no connection to " + host.name()));
+        return rpc().orElseThrow(() -> Failure.of(Failure.Kind.UNREACHABLE, "no connection to " + host.name()));
     }
 
     private void disconnect(EtcdClient used) {

@@ -10,23 +10,26 @@ import java.nio.file.Path;
 /** Arguments of {@code etcd.certificate_files}. */
 public record CertificateFilesArguments(
         @Doc("The directory with the new files, laid out as for `etcd.renewal_preflight`.")
-                @ExampleValue("certificates/prod")
-                Path folder,
-        @Doc(
-                        "`trust`: trust the new CA in addition to the old one; `certificates`: install the new certificates and keys; `drop`: trust only the new CA; `replace`: replace an expired CA and the certificates together; `none`: do nothing.")
-                @DefaultValue("certificates")
-                @ExampleValue("\"{{renewal.step}}\"")
-                String step,
-        @Doc(
-                        "Whether to verify that the member serves with its new certificates and reaches its peers, which it cannot while their certificates are expired.")
-                @DefaultValue("true")
-                @ExampleValue("false")
-                boolean verify,
+        @ExampleValue("certificates/prod")
+        Path folder,
+
+        @Doc("`trust`: trust the new CA in addition to the old one; `certificates`: install the new certificates"
+                + " and keys; `drop`: trust only the new CA; `replace`: replace an expired CA and the certificates"
+                + " together; `none`: do nothing.")
+        @DefaultValue("certificates")
+        @ExampleValue("\"{{renewal.step}}\"")
+        String step,
+
+        @Doc("Whether to verify that the member serves with its new certificates and reaches its peers, which it"
+                + " cannot while their certificates are expired.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean verify,
+
         @FlattenedRecord MemberAccess access) {
     public CertificateFilesArguments {
         if (!step.matches("replace|trust|certificates|drop|none")) {
-            throw new IllegalArgumentException(
-                    "`step` must be replace, trust, certificates, drop or none");
+            throw new IllegalArgumentException("`step` must be replace, trust, certificates, drop or none");
         }
     }
 }

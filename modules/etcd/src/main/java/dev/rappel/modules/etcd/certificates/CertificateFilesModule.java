@@ -30,8 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Installs certificates, keys and CAs from a local directory on a member. */
-public final class CertificateFilesModule
-        implements Module<CertificateFilesArguments, CertificateFilesModule.State> {
+public final class CertificateFilesModule implements Module<CertificateFilesArguments, CertificateFilesModule.State> {
     /** The files that still need to be replaced. */
     record State(List<RenewedFile> changes) {
         State {
@@ -40,22 +39,18 @@ public final class CertificateFilesModule
     }
 
     public static final ModuleSpec<CertificateFilesArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.certificate_files",
-                    CertificateFilesArguments.class,
-                    """
-                    Installs certificates, keys or CAs from a local directory at the paths in \
-                    the member's configuration. All files are swapped together and keep the \
-                    owner and mode of the old ones, which are backed up next to them as \
-                    `.NAME.rappel-before`. etcd reloads certificates and keys for each \
-                    connection; CAs take effect after `etcd.start`.\
-                    """,
-                    """
-                    - name: Install the new certificates
-                      etcd.certificate_files:
-                        folder: certificates/prod
-                      become: true
-                    """);
+            ModuleSpec.of("etcd.certificate_files", CertificateFilesArguments.class, """
+                Installs certificates, keys or CAs from a local directory at the paths in \
+                the member's configuration. All files are swapped together and keep the \
+                owner and mode of the old ones, which are backed up next to them as \
+                `.NAME.rappel-before`. etcd reloads certificates and keys for each \
+                connection; CAs take effect after `etcd.start`.\
+                """, """
+                - name: Install the new certificates
+                  etcd.certificate_files:
+                    folder: certificates/prod
+                  become: true
+                """);
 
     private final MemberDiscovery discovery;
 
@@ -71,12 +66,9 @@ public final class CertificateFilesModule
     @Override
     public ObservationMethod<State> observe(ModuleCall<CertificateFilesArguments> call) {
         CertificateFilesArguments args = call.args();
-        return new ObservationMethod.Direct<>(host ->
-                new State(
-                        RenewedMember.of(
-                                        MemberTlsFiles.on(host, discovery, args.access().unit()),
-                                        args.folder())
-                                .changes(RenewalStep.of(args.step()))));
+        return new ObservationMethod.Direct<>(host -> new State(RenewedMember.of(
+                        MemberTlsFiles.on(host, discovery, args.access().unit()), args.folder())
+                .changes(RenewalStep.of(args.step()))));
     }
 
     @Override
@@ -87,29 +79,20 @@ public final class CertificateFilesModule
         List<Act> acts = new ArrayList<>();
         for (RenewedFile file : state.changes) {
             List<Step> steps = new ArrayList<>();
-            steps.add(
-                    new Step.Put(
-                            new Upload(
-                                    file.content(),
-                                    file.staged(),
-                                    file.old().mode(),
-                                    Optional.of(file.old().owner()))));
+            steps.add(new Step.Put(new Upload(
+                    file.content(),
+                    file.staged(),
+                    file.old().mode(),
+                    Optional.of(file.old().owner()))));
             if (file.equals(state.changes.getLast())) {
-                steps.add(step("exchange.sh", state.changes.stream().map(f -> f.old().path())));
+                steps.add(step(
+                        "exchange.sh", state.changes.stream().map(f -> f.old().path())));
             }
-            acts.add(
-                    Act.quiet(
-                            Act.Kind.CHANGE,
-                            file.old().path(),
-                            file.description(),
-                            steps.toArray(Step[]::new)));
+            acts.add(Act.quiet(Act.Kind.CHANGE, file.old().path(), file.description(), steps.toArray(Step[]::new)));
         }
         if (verifies(call.args())) {
-            acts.add(
-                    Act.quiet(
-                            Act.Kind.CHECK,
-                            "connections",
-                            "verify that the member serves with the new certificates"));
+            acts.add(Act.quiet(
+                    Act.Kind.CHECK, "connections", "verify that the member serves with the new certificates"));
         }
         return new Change.Some<>(acts, new State(List.of()), Set.of());
     }
@@ -120,8 +103,7 @@ public final class CertificateFilesModule
 
     private static Step step(String script, Stream<String> args) {
         return ScriptFactory.step(
-                ScriptFactory.text(CertificateFilesModule.class, script),
-                args.toArray(String[]::new));
+                ScriptFactory.text(CertificateFilesModule.class, script), args.toArray(String[]::new));
     }
 
     @Override
@@ -129,16 +111,11 @@ public final class CertificateFilesModule
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
             verify(host, call);
-        } else if (verifies(call.args())
-                && act.steps().stream().anyMatch(Step.Run.class::isInstance)) {
-            MemberAccessByHost connections =
-                    MemberAccessByHost.of(call, CertificateFilesArguments::access);
-            PeerConnections peers =
-                    PeerConnections.working(host, connections, ClusterSurvey.of(host, connections));
+        } else if (verifies(call.args()) && act.steps().stream().anyMatch(Step.Run.class::isInstance)) {
+            MemberAccessByHost connections = MemberAccessByHost.of(call, CertificateFilesArguments::access);
+            PeerConnections peers = PeerConnections.working(host, connections, ClusterSurvey.of(host, connections));
             StepRunner.run(host, act.subject() + " was not changed", act.steps());
-            peers.verify(
-                    host,
-                    Duration.ZERO); // etcd loads the files for each connection: nothing to wait for
+            peers.verify(host, Duration.ZERO); // etcd loads the files for each connection: nothing to wait for
         } else {
             StepRunner.run(host, act.subject() + " was not changed", act.steps());
         }
@@ -148,14 +125,12 @@ public final class CertificateFilesModule
     /** Verifies over new connections, because existing ones keep using the old certificates. */
     private void verify(HostAccess host, ModuleCall<CertificateFilesArguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections =
-                MemberAccessByHost.of(call, CertificateFilesArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call, CertificateFilesArguments::access);
         try (EtcdClient rpc = MemberConnector.openUncached(host, connections)) {
             var _ = rpc.status();
         }
         String unit = call.args().access().unit();
-        List<HostProblem> problems =
-                StartupFilesCheck.findings(host, discovery.on(host, unit), connections);
+        List<HostProblem> problems = StartupFilesCheck.findings(host, discovery.on(host, unit), connections);
         if (!problems.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "the new certificates do not work")
                     .why(problems.getFirst().what())
@@ -164,15 +139,11 @@ public final class CertificateFilesModule
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<CertificateFilesArguments> call, Change.Some<State> change) {
-        return new Undo.Steps(
-                List.of(
-                        step(
-                                "back.sh",
-                                before.changes.stream()
-                                        .flatMap(f ->
-                                                Stream.of(f.old().path(), f.old().sha256())))));
+    public Undo undo(State before, ModuleCall<CertificateFilesArguments> call, Change.Some<State> change) {
+        return new Undo.Steps(List.of(step(
+                "back.sh",
+                before.changes.stream()
+                        .flatMap(f -> Stream.of(f.old().path(), f.old().sha256())))));
     }
 
     @Override

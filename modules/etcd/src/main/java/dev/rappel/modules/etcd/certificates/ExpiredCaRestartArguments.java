@@ -11,11 +11,12 @@ import java.util.Optional;
 /** Arguments of {@code etcd.expired_ca_restart}. */
 public record ExpiredCaRestartArguments(
         @Doc("The systemd unit of the member.")
-                @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
-                @DefaultValue("etcd")
-                @ExampleValue("etcd-main")
-                String unit,
+        @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
+        @DefaultValue("etcd")
+        @ExampleValue("etcd-main")
+        String unit,
+
         @Doc("How long the member may take to stop, and again to start.")
-                @DefaultFromVariable("etcd_start_deadline")
-                @ExampleValue("10m")
-                Optional<Duration> deadline) {}
+        @DefaultFromVariable("etcd_start_deadline")
+        @ExampleValue("10m")
+        Optional<Duration> deadline) {}

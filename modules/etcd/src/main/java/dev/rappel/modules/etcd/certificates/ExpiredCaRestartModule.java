@@ -24,8 +24,7 @@ import java.util.Set;
  * the others would accept no connection from the restarted member, whichever certificate it
  * presents.
  */
-public final class ExpiredCaRestartModule
-        implements Module<ExpiredCaRestartArguments, ExpiredCaRestartModule.State> {
+public final class ExpiredCaRestartModule implements Module<ExpiredCaRestartArguments, ExpiredCaRestartModule.State> {
     /**
      * The member and the state of its CAs.
      *
@@ -35,20 +34,16 @@ public final class ExpiredCaRestartModule
     record State(DiscoveredMember member, boolean expired, List<String> unreplaced) {}
 
     public static final ModuleSpec<ExpiredCaRestartArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.expired_ca_restart",
-                    ExpiredCaRestartArguments.class,
-                    """
-                    Restarts a member that still runs with an expired CA after \
-                    `etcd.certificate_files` has replaced it, and starts a stopped member. Run \
-                    it on all members at once: the cluster is unavailable until a majority is \
-                    back. A running member whose CA is valid is left alone.\
-                    """,
-                    """
-                    - name: Restart all members with the new CA
-                      etcd.expired_ca_restart:
-                      become: true
-                    """);
+            ModuleSpec.of("etcd.expired_ca_restart", ExpiredCaRestartArguments.class, """
+                Restarts a member that still runs with an expired CA after \
+                `etcd.certificate_files` has replaced it, and starts a stopped member. Run \
+                it on all members at once: the cluster is unavailable until a majority is \
+                back. A running member whose CA is valid is left alone.\
+                """, """
+                - name: Restart all members with the new CA
+                  etcd.expired_ca_restart:
+                  become: true
+                """);
 
     private final MemberDiscovery discovery;
 
@@ -64,7 +59,8 @@ public final class ExpiredCaRestartModule
     @Override
     public ObservationMethod<State> observe(ModuleCall<ExpiredCaRestartArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            MemberTlsFiles files = MemberTlsFiles.on(host, discovery, call.args().unit());
+            MemberTlsFiles files =
+                    MemberTlsFiles.on(host, discovery, call.args().unit());
             List<String> expired = files.expiredCaOptions();
             List<String> unreplaced = new ArrayList<>();
             for (String option : expired) {
@@ -78,8 +74,7 @@ public final class ExpiredCaRestartModule
     }
 
     @Override
-    public State predict(
-            State observed, ModuleCall<ExpiredCaRestartArguments> call, List<Act> earlier) {
+    public State predict(State observed, ModuleCall<ExpiredCaRestartArguments> call, List<Act> earlier) {
         return new State(
                 observed.member(),
                 observed.expired(),
@@ -104,11 +99,10 @@ public final class ExpiredCaRestartModule
             return blocker.get().blocked();
         }
         return new Change.Some<>(
-                List.of(
-                        OutageRestart.act(
-                                state.member(),
-                                call.args().deadline(),
-                                "restart with the new CA, together with all other members")),
+                List.of(OutageRestart.act(
+                        state.member(),
+                        call.args().deadline(),
+                        "restart with the new CA, together with all other members")),
                 new State(state.member(), false, List.of()),
                 Set.of());
     }
@@ -121,8 +115,7 @@ public final class ExpiredCaRestartModule
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<ExpiredCaRestartArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<ExpiredCaRestartArguments> call, Change.Some<State> change) {
         return new Undo.Impossible("members cannot connect with the expired CA");
     }
 

@@ -27,18 +27,14 @@ public record LocalCertificateDirectory(Optional<Path> folder) {
     /** Like {@link #find}, but searches only the host's subdirectory. */
     public Optional<Path> findOwn(String host, String path) {
         return folder.map(all -> all.resolve(host)).stream()
-                .flatMap(own ->
-                        Stream.of(
-                                own.resolve(path.replaceFirst("^/+", "")), own.resolve(name(path))))
+                .flatMap(own -> Stream.of(own.resolve(path.replaceFirst("^/+", "")), own.resolve(name(path))))
                 .filter(Files::isRegularFile)
                 .findFirst();
     }
 
     /** Returns the local path at which the operator should put a host's file. */
     public String expectedPath(String host, String path) {
-        return folder.map(f -> f.resolve(host).toString()).orElse("FOLDER/" + host)
-                + "/"
-                + name(path);
+        return folder.map(f -> f.resolve(host).toString()).orElse("FOLDER/" + host) + "/" + name(path);
     }
 
     /** Wraps a local file for upload to a host. */
@@ -47,8 +43,7 @@ public record LocalCertificateDirectory(Optional<Path> folder) {
             Path file = found.toAbsolutePath();
             return new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read " + found)
-                    .why(String.valueOf(e.getMessage()));
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + found).why(String.valueOf(e.getMessage()));
         }
     }
 

@@ -63,11 +63,8 @@ record MemberTlsFiles(
             path(member, prefix + "key-file").ifPresent(p -> paths.put(prefix + "key-file", p));
         }
         args.addAll(List.copyOf(paths.values()).subList(args.size() - 1, paths.size()));
-        ScriptResult reply =
-                host.run(
-                        ScriptFactory.reading(
-                                ScriptFactory.text(MemberTlsFiles.class, "files.sh"),
-                                args.toArray(String[]::new)));
+        ScriptResult reply = host.run(ScriptFactory.reading(
+                ScriptFactory.text(MemberTlsFiles.class, "files.sh"), args.toArray(String[]::new)));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "the member's certificates cannot be read")
                     .why(String.join(" ", reply.lastLines()))
@@ -88,25 +85,20 @@ record MemberTlsFiles(
                 : onDisk;
     }
 
-    private Map<String, List<X509Certificate>> readReplacedCas(HostAccess access)
-            throws Failure, InterruptedException {
+    private Map<String, List<X509Certificate>> readReplacedCas(HostAccess access) throws Failure, InterruptedException {
         String started = Long.toString((long) member.process().orElseThrow().started());
         Map<String, List<X509Certificate>> replaced = new HashMap<>();
         for (String option : CA_OPTIONS) {
             Optional<HostFile> file = file(option);
-            String backup =
-                    file.isEmpty()
-                            ? ""
-                            : access.run(
-                                            ScriptFactory.reading(
-                                                    ScriptFactory.text(
-                                                            MemberTlsFiles.class, "replaced.sh"),
-                                                    file.get().path(),
-                                                    started))
-                                    .out();
+            String backup = file.isEmpty()
+                    ? ""
+                    : access.run(ScriptFactory.reading(
+                                    ScriptFactory.text(MemberTlsFiles.class, "replaced.sh"),
+                                    file.get().path(),
+                                    started))
+                            .out();
             if (!backup.isBlank()) {
-                replaced.put(
-                        option, new PemReader("the backup of " + option, backup).certificates());
+                replaced.put(option, new PemReader("the backup of " + option, backup).certificates());
             }
         }
         return replaced;
@@ -125,13 +117,12 @@ record MemberTlsFiles(
             }
             List<X509Certificate> loaded =
                     replacedCas.getOrDefault(option, file.get().certificates());
-            List<X509Certificate> valid = loaded.stream().filter(ca -> !isExpired(ca)).toList();
+            List<X509Certificate> valid =
+                    loaded.stream().filter(ca -> !isExpired(ca)).toList();
             // Only the peer CA can be matched to a certificate; the issuer of client certificates
             // is unknown.
             if (valid.isEmpty()
-                    || (option.startsWith("peer-")
-                            && valid.size() < loaded.size()
-                            && !issuesPeerCertificate(valid))) {
+                    || (option.startsWith("peer-") && valid.size() < loaded.size() && !issuesPeerCertificate(valid))) {
                 expired.add(option);
             }
         }
@@ -142,13 +133,9 @@ record MemberTlsFiles(
         Optional<HostFile> file = file("peer-cert-file");
         return file.isEmpty()
                 || file.get().certificates().stream()
-                        .anyMatch(certificate ->
-                                cas.stream()
-                                        .anyMatch(ca ->
-                                                ca.getSubjectX500Principal()
-                                                        .equals(
-                                                                certificate
-                                                                        .getIssuerX500Principal())));
+                        .anyMatch(certificate -> cas.stream()
+                                .anyMatch(ca ->
+                                        ca.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())));
     }
 
     static boolean isExpired(X509Certificate certificate) {
@@ -160,11 +147,9 @@ record MemberTlsFiles(
      */
     private static Optional<String> path(DiscoveredMember member, String name) {
         return member.option(name)
-                .flatMap(path ->
-                        path.startsWith("/")
-                                ? Optional.of(path)
-                                : member.process()
-                                        .map((RunningMember p) -> p.workingDirectory() + "/" + path));
+                .flatMap(path -> path.startsWith("/")
+                        ? Optional.of(path)
+                        : member.process().map((RunningMember p) -> p.workingDirectory() + "/" + path));
     }
 
     Optional<String> option(String name) {
@@ -178,10 +163,9 @@ record MemberTlsFiles(
     /** Whether a CA file was modified after etcd started, so that the change needs a restart. */
     boolean waitsForRestart() {
         return member.process()
-                .filter(process ->
-                        member.texts().stream()
-                                .filter(t -> t.role() == DiscoveredMember.Role.TRUSTED)
-                                .anyMatch(t -> t.changed() > process.started()))
+                .filter(process -> member.texts().stream()
+                        .filter(t -> t.role() == DiscoveredMember.Role.TRUSTED)
+                        .anyMatch(t -> t.changed() > process.started()))
                 .isPresent();
     }
 }

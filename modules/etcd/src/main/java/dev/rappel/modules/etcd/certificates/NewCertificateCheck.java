@@ -37,8 +37,7 @@ final class NewCertificateCheck {
         this.now = now;
     }
 
-    static List<ClusterProblem> problems(List<RenewedMember> members, RenewalStep step, Instant now)
-            throws Failure {
+    static List<ClusterProblem> problems(List<RenewedMember> members, RenewalStep step, Instant now) throws Failure {
         NewCertificateCheck check = new NewCertificateCheck(members, now);
         for (RenewedMember member : members) {
             check.member(member);
@@ -57,9 +56,7 @@ final class NewCertificateCheck {
         List<X509Certificate> chain = member.certificates("peer-cert-file");
         for (RenewedMember other : members) {
             List<X509Certificate> authorities = other.certificates("peer-trusted-ca-file");
-            if (!chain.isEmpty()
-                    && !authorities.isEmpty()
-                    && !CertificateChainCheck.of(chain, authorities)) {
+            if (!chain.isEmpty() && !authorities.isEmpty() && !CertificateChainCheck.of(chain, authorities)) {
                 add(
                         member,
                         "its peer certificate is still signed by the old CA",
@@ -80,11 +77,10 @@ final class NewCertificateCheck {
                                 + member.current().file(option).orElseThrow().path());
             }
         }
-        long configured =
-                listed(member, "initial-cluster").stream()
-                        .map(entry -> entry.split("=", 2)[0])
-                        .distinct()
-                        .count();
+        long configured = listed(member, "initial-cluster").stream()
+                .map(entry -> entry.split("=", 2)[0])
+                .distinct()
+                .count();
         if (members.size() <= configured / 2) {
             add(
                     member,
@@ -98,17 +94,15 @@ final class NewCertificateCheck {
         if (member.current().files().isEmpty()) {
             add(member, "etcd is not configured with certificates", "configure TLS for it first");
         } else if (member.newFiles().isEmpty()) {
-            String names =
-                    member.current().files().values().stream()
-                            .map(HostFile::path)
-                            .distinct()
-                            .sorted()
-                            .collect(Collectors.joining(", "));
+            String names = member.current().files().values().stream()
+                    .map(HostFile::path)
+                    .distinct()
+                    .sorted()
+                    .collect(Collectors.joining(", "));
             add(
                     member,
                     "no new files were found",
-                    "put them in a subdirectory named after the host, with the same names as on the host: "
-                            + names);
+                    "put them in a subdirectory named after the host, with the same names as on the host: " + names);
         }
         for (String prefix : MemberTlsFiles.KEY_PAIR_PREFIXES) {
             Optional<PemReader> cert = member.newFiles(prefix + "cert-file");
@@ -125,9 +119,7 @@ final class NewCertificateCheck {
      * @param prefix the prefix of their option names
      * @param name the new file, for messages
      */
-    private void checkPair(
-            RenewedMember member, String prefix, String name, Optional<PemReader> key)
-            throws Failure {
+    private void checkPair(RenewedMember member, String prefix, String name, Optional<PemReader> key) throws Failure {
         List<X509Certificate> chain = member.certificates(prefix + "cert-file");
         if (chain.isEmpty()) {
             return; // a key without a certificate is unused
@@ -136,10 +128,7 @@ final class NewCertificateCheck {
         if (!keyMatches(member, prefix, key, leaf)) {
             add(
                     member,
-                    name
-                            + " and "
-                            + key.map(PemReader::name).orElse("the host's current key")
-                            + " do not match",
+                    name + " and " + key.map(PemReader::name).orElse("the host's current key") + " do not match",
                     "provide a certificate together with its key");
         }
         checkValidity(member, name, leaf);
@@ -148,7 +137,8 @@ final class NewCertificateCheck {
             checkNames(member, name, leaf, prefix);
         }
         if (prefix.endsWith("client-")
-                || (prefix.equals(PEER) && member.current().file("peer-client-cert-file").isEmpty())) {
+                || (prefix.equals(PEER)
+                        && member.current().file("peer-client-cert-file").isEmpty())) {
             checkKeyUsage(member, name, chain, prefix, CLIENT, "clients");
         }
         if (prefix.startsWith(PEER)) {
@@ -162,16 +152,18 @@ final class NewCertificateCheck {
      * same public key as the current one.
      */
     private static boolean keyMatches(
-            RenewedMember member, String prefix, Optional<PemReader> key, X509Certificate leaf)
-            throws Failure {
+            RenewedMember member, String prefix, Optional<PemReader> key, X509Certificate leaf) throws Failure {
         return key.isPresent()
                 ? KeyPairCheck.of(key.get().privateKey(), leaf.getPublicKey())
                 : currentCertificate(member, prefix).getPublicKey().equals(leaf.getPublicKey());
     }
 
-    private static X509Certificate currentCertificate(RenewedMember member, String prefix)
-            throws Failure {
-        return member.current().file(prefix + "cert-file").orElseThrow().certificates().getFirst();
+    private static X509Certificate currentCertificate(RenewedMember member, String prefix) throws Failure {
+        return member.current()
+                .file(prefix + "cert-file")
+                .orElseThrow()
+                .certificates()
+                .getFirst();
     }
 
     private void checkValidity(RenewedMember member, String name, X509Certificate leaf) {
@@ -180,20 +172,12 @@ final class NewCertificateCheck {
         if (end.isBefore(now)) {
             add(member, name + " expired on " + end, "issue a new one");
         } else if (begin.isAfter(now)) {
-            add(
-                    member,
-                    name + " is not valid before " + begin,
-                    "wait until then, or check the clocks");
+            add(member, name + " is not valid before " + begin, "wait until then, or check the clocks");
         }
     }
 
     private void checkKeyUsage(
-            RenewedMember member,
-            String name,
-            List<X509Certificate> chain,
-            String prefix,
-            String usage,
-            String role)
+            RenewedMember member, String name, List<X509Certificate> chain, String prefix, String usage, String role)
             throws Failure {
         List<X509Certificate> authorities =
                 member.authorities((prefix.startsWith(PEER) ? PEER : "") + "trusted-ca-file");
@@ -206,10 +190,7 @@ final class NewCertificateCheck {
                 && !CertificateChainCheck.of(chain, authorities, usage)) {
             add(
                     member,
-                    name
-                            + " is not valid for "
-                            + role
-                            + ": the extended key usage of a CA in its chain excludes them",
+                    name + " is not valid for " + role + ": the extended key usage of a CA in its chain excludes them",
                     "issue it from a CA that permits serverAuth and clientAuth");
         }
     }
@@ -218,8 +199,7 @@ final class NewCertificateCheck {
      * Checks the advertised names, but only those that the current certificate covers, because
      * clients may use other names.
      */
-    private void checkNames(RenewedMember member, String name, X509Certificate leaf, String prefix)
-            throws Failure {
+    private void checkNames(RenewedMember member, String name, X509Certificate leaf, String prefix) throws Failure {
         String option = prefix.isEmpty() ? "advertise-client-urls" : "initial-advertise-peer-urls";
         CertificateNames before = CertificateNames.of(currentCertificate(member, prefix));
         for (String url : member.current().option(option).orElse("").split(",", -1)) {
@@ -236,8 +216,7 @@ final class NewCertificateCheck {
         }
     }
 
-    private void checkTrusted(RenewedMember member, String name, List<X509Certificate> chain)
-            throws Failure {
+    private void checkTrusted(RenewedMember member, String name, List<X509Certificate> chain) throws Failure {
         for (RenewedMember other : members) {
             List<X509Certificate> authorities = other.authorities("peer-trusted-ca-file");
             if (!authorities.isEmpty() && !CertificateChainCheck.of(chain, authorities)) {
@@ -268,8 +247,7 @@ final class NewCertificateCheck {
             List<String> hosts = listed(other, "peer-cert-allowed-hostname");
 
             if ((!common.isEmpty() && !common.contains(commonName(leaf.getSubjectX500Principal())))
-                    || (!hosts.isEmpty()
-                            && hosts.stream().noneMatch(CertificateNames.of(leaf)::has))) {
+                    || (!hosts.isEmpty() && hosts.stream().noneMatch(CertificateNames.of(leaf)::has))) {
                 add(
                         member,
                         "%s is issued to %s, but %s accepts only %s"

@@ -21,11 +21,9 @@ final class NewCertificateTrial {
     private NewCertificateTrial() {}
 
     /** Returns the first rejection that the current certificate does not also get. */
-    static Optional<ClusterProblem> problem(
-            HostAccess host, RenewedMember member, List<RenewedMember> all)
+    static Optional<ClusterProblem> problem(HostAccess host, RenewedMember member, List<RenewedMember> all)
             throws Failure, InterruptedException {
-        String prefix =
-                member.current().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
+        String prefix = member.current().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
         Optional<PemReader> given = member.newFiles(prefix + "cert-file");
         Optional<HostFile> keyFile = member.current().file(prefix + "key-file");
         if (given.isEmpty() || keyFile.isEmpty()) {
@@ -33,13 +31,11 @@ final class NewCertificateTrial {
         }
         String keyPath = keyFile.get().path();
         PemReader presentKey =
-                new PemReader(
-                        keyPath, host.read(keyPath, MAX_KEY_BYTES).orElseGet(() -> new byte[0]));
-        PeerHandshake renewed =
-                new PeerHandshake(
-                        given.get().certificates(),
-                        member.newFiles(prefix + "key-file").orElse(presentKey).privateKey(),
-                        List.of());
+                new PemReader(keyPath, host.read(keyPath, MAX_KEY_BYTES).orElseGet(() -> new byte[0]));
+        PeerHandshake renewed = new PeerHandshake(
+                given.get().certificates(),
+                member.newFiles(prefix + "key-file").orElse(presentKey).privateKey(),
+                List.of());
         for (RenewedMember other : all) {
             if (other.current().host().equals(member.current().host())) {
                 continue;
@@ -47,24 +43,23 @@ final class NewCertificateTrial {
             ListedMember peer = advertised(other.current());
             Optional<PeerHandshake.Refusal> refusal = renewed.with(host, peer);
             if (refusal.isPresent()
-                    && !refusal.equals(
-                            new PeerHandshake(
-                                            member.current()
-                                                    .file(prefix + "cert-file")
-                                                    .orElseThrow()
-                                                    .certificates(),
-                                            presentKey.privateKey(),
-                                            List.of())
-                                    .with(host, peer))) {
-                return Optional.of(
-                        new ClusterProblem(
-                                host.name(),
-                                "%s refuses %s (%s)"
-                                        .formatted(
-                                                peer.name(),
-                                                given.get().name(),
-                                                refusal.get().why()),
-                                "issue one whose subjectAltName includes the host's source address, which `ip route get PEER` shows, and that is not revoked"));
+                    && !refusal.equals(new PeerHandshake(
+                                    member.current()
+                                            .file(prefix + "cert-file")
+                                            .orElseThrow()
+                                            .certificates(),
+                                    presentKey.privateKey(),
+                                    List.of())
+                            .with(host, peer))) {
+                return Optional.of(new ClusterProblem(
+                        host.name(),
+                        "%s refuses %s (%s)"
+                                .formatted(
+                                        peer.name(),
+                                        given.get().name(),
+                                        refusal.get().why()),
+                        "issue one whose subjectAltName includes the host's source address, which `ip route"
+                                + " get PEER` shows, and that is not revoked"));
             }
         }
         return Optional.empty();
@@ -75,11 +70,11 @@ final class NewCertificateTrial {
      * certificates have expired.
      */
     private static ListedMember advertised(MemberTlsFiles member) {
-        List<String> urls =
-                Stream.of(member.option("initial-advertise-peer-urls").orElse("").split(",", -1))
-                        .map(String::strip)
-                        .filter(url -> url.matches("https://[^$%]+") && !Endpoint.isLocalUrl(url))
-                        .toList();
+        List<String> urls = Stream.of(
+                        member.option("initial-advertise-peer-urls").orElse("").split(",", -1))
+                .map(String::strip)
+                .filter(url -> url.matches("https://[^$%]+") && !Endpoint.isLocalUrl(url))
+                .toList();
         return new ListedMember(0, member.host(), urls, List.of(), false);
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 final class OwnAccessCheck {
     private OwnAccessCheck() {}
 
-    static Optional<ClusterProblem> problem(
-            RenewedMember member, RenewalStep step, MemberAccess access) throws Failure {
+    static Optional<ClusterProblem> problem(RenewedMember member, RenewalStep step, MemberAccess access)
+            throws Failure {
         String host = member.current().host();
         if ((step == RenewalStep.CERTIFICATES || step == RenewalStep.REPLACE)
                 && access.cacert().isPresent()) {
@@ -21,31 +21,24 @@ final class OwnAccessCheck {
             if (!shown.isEmpty()
                     && !CertificateChainCheck.of(
                             shown, RenewedMember.read(trusted).certificates())) {
-                return Optional.of(
-                        new ClusterProblem(
-                                host,
-                                "its new certificate is signed by a CA that is not in "
-                                        + trusted
-                                        + " (etcd_client_cacert)",
-                                "add the new CA to that file"));
+                return Optional.of(new ClusterProblem(
+                        host,
+                        "its new certificate is signed by a CA that is not in " + trusted + " (etcd_client_cacert)",
+                        "add the new CA to that file"));
             }
         }
         if ((step == RenewalStep.DROP || step == RenewalStep.REPLACE)
                 && access.cert().isPresent()) {
             Path own = access.cert().get();
-            var trusted =
-                    step == RenewalStep.DROP
-                            ? member.certificates("trusted-ca-file")
-                            : member.authorities("trusted-ca-file");
+            var trusted = step == RenewalStep.DROP
+                    ? member.certificates("trusted-ca-file")
+                    : member.authorities("trusted-ca-file");
             if (!trusted.isEmpty()
                     && !CertificateChainCheck.of(RenewedMember.read(own).certificates(), trusted)) {
-                return Optional.of(
-                        new ClusterProblem(
-                                host,
-                                "it would no longer accept "
-                                        + own
-                                        + " (etcd_client_cert), which is signed by the old CA",
-                                "use a certificate signed by the new CA"));
+                return Optional.of(new ClusterProblem(
+                        host,
+                        "it would no longer accept " + own + " (etcd_client_cert), which is signed by the old CA",
+                        "use a certificate signed by the new CA"));
             }
         }
         return Optional.empty();

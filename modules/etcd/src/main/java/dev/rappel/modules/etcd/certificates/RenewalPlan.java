@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param later whether the old CA remains to be dropped after that step
  * @param working whether all members are running with unexpired certificates
  */
-record RenewalPlan(
-        RenewalStep step, boolean later, boolean working, List<ClusterProblem> problems) {
+record RenewalPlan(RenewalStep step, boolean later, boolean working, List<ClusterProblem> problems) {
     RenewalPlan {
         problems = List.copyOf(problems);
     }
@@ -25,13 +24,12 @@ record RenewalPlan(
      * @param drop whether the old CA may be dropped once it is no longer needed
      * @param resumed the step of the run being resumed, which limits how far this run goes
      */
-    static RenewalPlan of(
-            List<RenewedMember> members, boolean drop, Optional<RenewalStep> resumed, Instant now)
+    static RenewalPlan of(List<RenewedMember> members, boolean drop, Optional<RenewalStep> resumed, Instant now)
             throws Failure {
         boolean old = any(members, RenewalStep.DROP);
-        RenewalStep needed =
-                needed(members, drop, old || resumed.equals(Optional.of(RenewalStep.DROP)));
-        RenewalStep step = resumed.filter(earlier -> earlier.compareTo(needed) < 0).orElse(needed);
+        RenewalStep needed = needed(members, drop, old || resumed.equals(Optional.of(RenewalStep.DROP)));
+        RenewalStep step =
+                resumed.filter(earlier -> earlier.compareTo(needed) < 0).orElse(needed);
         return new RenewalPlan(
                 step,
                 old && step != RenewalStep.DROP,
@@ -44,8 +42,7 @@ record RenewalPlan(
      *
      * @param dropping whether the old CA is still trusted, or its removal was interrupted
      */
-    private static RenewalStep needed(List<RenewedMember> members, boolean drop, boolean dropping)
-            throws Failure {
+    private static RenewalStep needed(List<RenewedMember> members, boolean drop, boolean dropping) throws Failure {
         for (RenewedMember member : members) {
             if (member.current().expiredCaOptions().stream()
                     .anyMatch(option -> member.newFiles(option).isPresent())) {
@@ -87,8 +84,11 @@ record RenewalPlan(
             for (String whom : MemberTlsFiles.KEY_PAIR_PREFIXES) {
                 Optional<HostFile> file = member.current().file(whom + "cert-file");
                 if (file.isPresent()
-                        && now.isAfter(
-                                file.get().certificates().getFirst().getNotAfter().toInstant())) {
+                        && now.isAfter(file.get()
+                                .certificates()
+                                .getFirst()
+                                .getNotAfter()
+                                .toInstant())) {
                     return false;
                 }
             }
@@ -100,9 +100,11 @@ record RenewalPlan(
     String description() {
         return switch (step) {
             case REPLACE ->
-                    "the CA has expired, so a restarted member could not rejoin the others: all members get the new CA and certificates, and restart at the same time; the cluster is unavailable meanwhile";
+                "the CA has expired, so a restarted member could not rejoin the others: all members get the new CA and"
+                        + " certificates, and restart at the same time; the cluster is unavailable meanwhile";
             case TRUST ->
-                    "all members are restarted to trust the new CA in addition to the old one; the new certificates follow in another run";
+                "all members are restarted to trust the new CA in addition to the old one; the new certificates follow"
+                        + " in another run";
             case CERTIFICATES -> "the members get new certificates, without a restart";
             case DROP -> "the old CA is removed, which restarts the members";
             case NONE -> "";
@@ -113,11 +115,12 @@ record RenewalPlan(
     String next() {
         return switch (step) {
             case TRUST ->
-                    "make clients trust the new CA too, then run this playbook again to install the new certificates";
+                "make clients trust the new CA too, then run this playbook again to install the new certificates";
             case CERTIFICATES, NONE ->
-                    later
-                            ? "the old CA is still trusted: once no client needs it, run this playbook with -e etcd_drop_old_authority=true"
-                            : "";
+                later
+                        ? "the old CA is still trusted: once no client needs it, run this playbook with -e"
+                                + " etcd_drop_old_authority=true"
+                        : "";
             case REPLACE -> "give clients the new CA, and certificates that it has signed";
             case DROP -> "";
         };

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 
 /** Arguments of {@code etcd.renewal_preflight}. */
 public record RenewalPreflightArguments(
-        @Doc(
-                        "The directory with the new files, on the machine that runs rappel. It has a subdirectory per host, with files named as on the host; files shared by all hosts may be at the top level.")
-                @ExampleValue("certificates/prod")
-                Path folder,
+        @Doc("The directory with the new files, on the machine that runs rappel. It has a subdirectory per host,"
+                + " with files named as on the host; files shared by all hosts may be at the top level.")
+        @ExampleValue("certificates/prod")
+        Path folder,
+
         @Doc("Whether to remove the old CA once all members have certificates from the new one.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean dropOldAuthority,
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean dropOldAuthority,
+
         @FlattenedRecord MemberAccess access) {}

@@ -29,43 +29,35 @@ public final class RenewalPreflightModule
     /** The state of the renewal. */
     record State(RenewalPlan renewal) {}
 
-    public static final ModuleSpec<RenewalPreflightArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.renewal_preflight",
-                            RenewalPreflightArguments.class,
-                            """
-                            Validates new certificates for the members of the play. Each must \
-                            match its key, cover the member's addresses, allow server and client \
-                            use, be currently valid, and be signed by a CA that the other \
-                            members trust or will trust. Returns the next step for \
-                            `etcd.certificate_files`: all members must trust a new CA before any \
-                            presents a certificate signed by it.\
-                            """,
-                            """
-                            - name: Check the new certificates
-                              etcd.renewal_preflight:
-                                folder: certificates/prod
-                              become: true
-                              run_once: true
-                              register: renewal
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "step",
-                                    ValueType.Simple.TEXT,
-                                    "`trust`: members start trusting the new CA too; `certificates`: they get new certificates; `drop`: the old CA is removed; `replace`: the CA has expired, and everything is replaced at once; `none`: nothing is left to do."),
-                            new DeclaredOutput(
-                                    "restarts",
-                                    ValueType.Simple.BOOL,
-                                    "Whether that step needs a rolling restart."),
-                            new DeclaredOutput(
-                                    "working",
-                                    ValueType.Simple.BOOL,
-                                    "Whether all members are running with unexpired certificates."),
-                            new DeclaredOutput(
-                                    "next",
-                                    ValueType.Simple.TEXT,
-                                    "What to do after that step; empty if nothing."));
+    public static final ModuleSpec<RenewalPreflightArguments> SPEC = ModuleSpec.of(
+                    "etcd.renewal_preflight", RenewalPreflightArguments.class, """
+                    Validates new certificates for the members of the play. Each must \
+                    match its key, cover the member's addresses, allow server and client \
+                    use, be currently valid, and be signed by a CA that the other \
+                    members trust or will trust. Returns the next step for \
+                    `etcd.certificate_files`: all members must trust a new CA before any \
+                    presents a certificate signed by it.\
+                    """, """
+                    - name: Check the new certificates
+                      etcd.renewal_preflight:
+                        folder: certificates/prod
+                      become: true
+                      run_once: true
+                      register: renewal
+                    """)
+            .results(
+                    new DeclaredOutput(
+                            "step",
+                            ValueType.Simple.TEXT,
+                            "`trust`: members start trusting the new CA too; `certificates`: they get new"
+                                    + " certificates; `drop`: the old CA is removed; `replace`: the CA has expired, and"
+                                    + " everything is replaced at once; `none`: nothing is left to do."),
+                    new DeclaredOutput("restarts", ValueType.Simple.BOOL, "Whether that step needs a rolling restart."),
+                    new DeclaredOutput(
+                            "working",
+                            ValueType.Simple.BOOL,
+                            "Whether all members are running with unexpired certificates."),
+                    new DeclaredOutput("next", ValueType.Simple.TEXT, "What to do after that step; empty if nothing."));
 
     private final MemberDiscovery discovery;
 
@@ -90,29 +82,21 @@ public final class RenewalPreflightModule
 
     private RenewalPlan planRenewal(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections =
-                MemberAccessByHost.of(call, RenewalPreflightArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call, RenewalPreflightArguments::access);
         Path directory = call.args().folder();
         if (!Files.isDirectory(directory)) {
-            throw Failure.of(
-                            Failure.Kind.INVALID,
-                            "no such directory: " + directory.toAbsolutePath())
-                    .help(
-                            "specify the directory with the new certificates: -e etcd_certificates=…");
+            throw Failure.of(Failure.Kind.INVALID, "no such directory: " + directory.toAbsolutePath())
+                    .help("specify the directory with the new certificates: -e etcd_certificates=…");
         }
-        List<RenewedMember> members =
-                Parallel.all(
-                        host.partitionHosts(),
-                        h ->
-                                RenewedMember.of(
-                                        MemberTlsFiles.on(h, discovery, connections.of(h).unit()),
-                                        directory));
-        RenewalPlan renewal =
-                RenewalPlan.of(
-                        members,
-                        call.args().dropOldAuthority(),
-                        call.resumedText("step").map(RenewalStep::of),
-                        Instant.now());
+        List<RenewedMember> members = Parallel.all(
+                host.partitionHosts(),
+                h -> RenewedMember.of(
+                        MemberTlsFiles.on(h, discovery, connections.of(h).unit()), directory));
+        RenewalPlan renewal = RenewalPlan.of(
+                members,
+                call.args().dropOldAuthority(),
+                call.resumedText("step").map(RenewalStep::of),
+                Instant.now());
         List<ClusterProblem> problems = new ArrayList<>(renewal.problems());
         for (int i = 0; i < members.size(); i++) {
             OwnAccessCheck.problem(
@@ -125,9 +109,7 @@ public final class RenewalPreflightModule
             List<HostAccess> hosts = host.partitionHosts();
             Parallel.all(
                             members,
-                            member ->
-                                    NewCertificateTrial.problem(
-                                            hosts.get(members.indexOf(member)), member, members))
+                            member -> NewCertificateTrial.problem(hosts.get(members.indexOf(member)), member, members))
                     .forEach(problem -> problem.ifPresent(problems::add));
         }
         return renewal.with(problems);
@@ -137,15 +119,12 @@ public final class RenewalPreflightModule
     public Change<State> diff(State state, ModuleCall<RenewalPreflightArguments> call) {
         List<ClusterProblem> problems = state.renewal.problems();
         if (!problems.isEmpty()) {
-            return new Change.Blocked<>(
-                    ClusterProblem.seen(problems), ClusterProblem.help(problems));
+            return new Change.Blocked<>(ClusterProblem.seen(problems), ClusterProblem.help(problems));
         }
         return state.renewal.step() == RenewalStep.NONE || call.done().isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CHECK, "step", state.renewal.description())),
-                        state,
-                        Set.of());
+                        List.of(Act.quiet(Act.Kind.CHECK, "step", state.renewal.description())), state, Set.of());
     }
 
     @Override

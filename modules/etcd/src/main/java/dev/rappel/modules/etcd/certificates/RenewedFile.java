@@ -11,9 +11,6 @@ record RenewedFile(HostFile old, FileContent content, String description) {
     /** Returns the path on the host where the new file is staged until all files are swapped. */
     String staged() {
         int slash = old.path().lastIndexOf('/');
-        return old.path().substring(0, slash + 1)
-                + "."
-                + old.path().substring(slash + 1)
-                + ".rappel-new";
+        return old.path().substring(0, slash + 1) + "." + old.path().substring(slash + 1) + ".rappel-new";
     }
 }

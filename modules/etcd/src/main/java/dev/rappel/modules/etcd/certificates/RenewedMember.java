@@ -36,12 +36,11 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
         SequencedMap<String, PemReader> given = new LinkedHashMap<>();
         LocalCertificateDirectory all = new LocalCertificateDirectory(Optional.of(directory));
         for (Map.Entry<String, HostFile> file : now.files().entrySet()) {
-            Optional<Path> found =
-                    Stream.concat(
-                                    now.option(file.getKey()).stream(),
-                                    Stream.of(file.getValue().path()))
-                            .flatMap(path -> all.find(now.host(), path).stream())
-                            .findFirst();
+            Optional<Path> found = Stream.concat(
+                            now.option(file.getKey()).stream(),
+                            Stream.of(file.getValue().path()))
+                    .flatMap(path -> all.find(now.host(), path).stream())
+                    .findFirst();
             if (found.isPresent()) {
                 given.put(file.getKey(), read(found.get()));
             }
@@ -54,8 +53,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
         try {
             return new PemReader(file.toString(), Files.readAllBytes(file));
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
-                    .why(String.valueOf(e.getMessage()));
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file).why(String.valueOf(e.getMessage()));
         }
     }
 
@@ -88,14 +86,13 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
         SequencedMap<String, RenewedFile> changes = new LinkedHashMap<>();
         for (String option : newFiles.keySet()) {
             boolean isCa = MemberTlsFiles.CA_OPTIONS.contains(option);
-            Optional<RenewedFile> change =
-                    switch (step) {
-                        case REPLACE -> isCa ? addNewCas(option, true) : replacement(option);
-                        case TRUST -> isCa ? addNewCas(option, false) : Optional.empty();
-                        case CERTIFICATES -> isCa ? Optional.empty() : replacement(option);
-                        case DROP -> isCa ? dropOldCas(option) : Optional.empty();
-                        case NONE -> Optional.empty();
-                    };
+            Optional<RenewedFile> change = switch (step) {
+                case REPLACE -> isCa ? addNewCas(option, true) : replacement(option);
+                case TRUST -> isCa ? addNewCas(option, false) : Optional.empty();
+                case CERTIFICATES -> isCa ? Optional.empty() : replacement(option);
+                case DROP -> isCa ? dropOldCas(option) : Optional.empty();
+                case NONE -> Optional.empty();
+            };
             change.ifPresent(c -> changes.putIfAbsent(c.old().path(), c));
         }
         return List.copyOf(changes.values());
@@ -114,9 +111,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
             return Optional.empty();
         }
         if (!Sha256.of(old.text().getBytes(StandardCharsets.ISO_8859_1)).equals(old.sha256())) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "cannot add a CA to " + old.path() + " on " + current.host())
+            throw Failure.of(Failure.Kind.REFUSED, "cannot add a CA to " + old.path() + " on " + current.host())
                     .why("the file also holds a private key")
                     .help("point " + option + " to a file with only certificates");
         }
@@ -129,36 +124,26 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
             text.append(old.text()).append(old.text().endsWith("\n") ? "" : "\n");
         }
         missing.forEach(c -> text.append(pem(c)));
-        return Optional.of(
-                new RenewedFile(
-                        old,
-                        FileContent.Inline.of(new Value.Text(text.toString())),
-                        (dropExpired ? "drops expired CAs, and trusts " : "also trusts ")
-                                + names(missing)));
+        return Optional.of(new RenewedFile(
+                old,
+                FileContent.Inline.of(new Value.Text(text.toString())),
+                (dropExpired ? "drops expired CAs, and trusts " : "also trusts ") + names(missing)));
     }
 
     private Optional<RenewedFile> dropOldCas(String option) throws Failure {
         List<X509Certificate> removed = new ArrayList<>(currentCertificates(option));
         removed.removeAll(certificates(option));
-        return removed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(upload(option, "no longer trusts " + names(removed)));
+        return removed.isEmpty() ? Optional.empty() : Optional.of(upload(option, "no longer trusts " + names(removed)));
     }
 
     private Optional<RenewedFile> replacement(String option) throws Failure {
-        RenewedFile file =
-                upload(
-                        option,
-                        option.endsWith("key-file")
-                                ? "its new key"
-                                : "a new certificate, valid until "
-                                        + certificates(option)
-                                                .getFirst()
-                                                .getNotAfter()
-                                                .toInstant());
-        return file.content().sha256().equals(file.old().sha256())
-                ? Optional.empty()
-                : Optional.of(file);
+        RenewedFile file = upload(
+                option,
+                option.endsWith("key-file")
+                        ? "its new key"
+                        : "a new certificate, valid until "
+                                + certificates(option).getFirst().getNotAfter().toInstant());
+        return file.content().sha256().equals(file.old().sha256()) ? Optional.empty() : Optional.of(file);
     }
 
     private RenewedFile upload(String option, String description) {
@@ -174,18 +159,16 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
         return String.join(
                 "; ",
                 authorities.stream()
-                        .map(a ->
-                                a.getSubjectX500Principal().getName()
-                                        + ", valid until "
-                                        + a.getNotAfter().toInstant())
+                        .map(a -> a.getSubjectX500Principal().getName()
+                                + ", valid until "
+                                + a.getNotAfter().toInstant())
                         .toList());
     }
 
     private static String pem(X509Certificate certificate) {
         try {
             return "-----BEGIN CERTIFICATE-----\n"
-                    + Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'})
-                            .encodeToString(certificate.getEncoded())
+                    + Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'}).encodeToString(certificate.getEncoded())
                     + "\n-----END CERTIFICATE-----\n";
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException(e); // cannot happen: it was parsed from this encoding

@@ -17,11 +17,7 @@ public final class CertificateExpiryCheck {
     private static final long MAX_FILE_SIZE = 1 << 20;
 
     private static final List<String> CERTIFICATE_OPTIONS =
-            List.of(
-                    "client-cert-file",
-                    "peer-client-cert-file",
-                    "trusted-ca-file",
-                    "peer-trusted-ca-file");
+            List.of("client-cert-file", "peer-client-cert-file", "trusted-ca-file", "peer-trusted-ca-file");
 
     private CertificateExpiryCheck() {}
 

@@ -34,8 +34,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         }
     }
 
-    private static ClientCertificates load(
-            HostAccess host, MemberAccess access, RunningMemberOptions running)
+    private static ClientCertificates load(HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
         Optional<EtcdClientTls.Identity> own = clientIdentity(host, access, running);
         if (access.cacert().isPresent()) {
@@ -59,8 +58,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
             trusted.addAll(chain);
         }
         if (trusted.isEmpty()) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED, "no CA is known for the member on " + host.name())
+            throw Failure.of(Failure.Kind.REFUSED, "no CA is known for the member on " + host.name())
                     .why("neither its trusted-ca-file nor its cert-file is set")
                     .help("set etcd_client_cacert");
         }
@@ -73,30 +71,27 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
      * the listen address, which may be {@code ::}.
      */
     String name(String wanted) {
-        return servingCertificate.map(c -> CertificateNames.of(c).nearest(wanted)).orElse(wanted);
+        return servingCertificate
+                .map(c -> CertificateNames.of(c).nearest(wanted))
+                .orElse(wanted);
     }
 
     /** Java skips the validity check for a pinned certificate, but etcd's clients do not. */
-    private static void requireUnexpired(HostAccess host, String path, X509Certificate shown)
-            throws Failure {
+    private static void requireUnexpired(HostAccess host, String path, X509Certificate shown) throws Failure {
         Instant end = shown.getNotAfter().toInstant();
         if (end.isBefore(Instant.now())) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "the certificate of the member on " + host.name() + " has expired")
+            throw Failure.of(Failure.Kind.FAILED, "the certificate of the member on " + host.name() + " has expired")
                     .why(path + " expired on " + end)
                     .help("renew it; the member reloads it without a restart");
         }
     }
 
     private static Optional<EtcdClientTls.Identity> clientIdentity(
-            HostAccess host, MemberAccess access, RunningMemberOptions running)
-            throws Failure, InterruptedException {
+            HostAccess host, MemberAccess access, RunningMemberOptions running) throws Failure, InterruptedException {
         if (access.cert().isPresent() && access.key().isPresent()) {
-            return Optional.of(
-                    new EtcdClientTls.Identity(
-                            readLocal(access.cert().get()).certificates(),
-                            readLocal(access.key().get()).privateKey()));
+            return Optional.of(new EtcdClientTls.Identity(
+                    readLocal(access.cert().get()).certificates(),
+                    readLocal(access.key().get()).privateKey()));
         }
         // Since 3.5 a member may have a separate client certificate, because its serving
         // certificate may be
@@ -107,10 +102,9 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         if (cert.isEmpty() || key.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new EtcdClientTls.Identity(
-                        readRemote(host, cert.get()).certificates(),
-                        readRemote(host, key.get()).privateKey()));
+        return Optional.of(new EtcdClientTls.Identity(
+                readRemote(host, cert.get()).certificates(),
+                readRemote(host, key.get()).privateKey()));
     }
 
     private static PemReader readLocal(Path file) throws Failure {
@@ -118,24 +112,17 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
             return new PemReader(file.toString(), Files.readAllBytes(file));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
-                    .why(
-                            e instanceof NoSuchFileException
-                                    ? "no such file"
-                                    : String.valueOf(e.getMessage()));
+                    .why(e instanceof NoSuchFileException ? "no such file" : String.valueOf(e.getMessage()));
         }
     }
 
-    private static PemReader readRemote(HostAccess host, String path)
-            throws Failure, InterruptedException {
+    private static PemReader readRemote(HostAccess host, String path) throws Failure, InterruptedException {
         String name = path + " on " + host.name();
         return new PemReader(
                 name,
                 host.read(path, MAX_FILE_SIZE)
-                        .orElseThrow(() ->
-                                Failure.of(Failure.Kind.FAILED, "cannot read " + name)
-                                        .why("no such file")
-                                        .help(
-                                                "set etcd_client_cacert, etcd_client_cert and"
-                                                        + " etcd_client_key")));
+                        .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "cannot read " + name)
+                                .why("no such file")
+                                .help("set etcd_client_cacert, etcd_client_cert and" + " etcd_client_key")));
     }
 }

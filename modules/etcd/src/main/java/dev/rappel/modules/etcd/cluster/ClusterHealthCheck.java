@@ -52,36 +52,31 @@ public final class ClusterHealthCheck {
      * healthy.
      */
     public static Optional<ClusterProblem> serving(ClusterState state) {
-        long healthy =
-                state.answered().stream().filter(a -> a.isHealthy() && !a.status().learner()).count();
+        long healthy = state.answered().stream()
+                .filter(a -> a.isHealthy() && !a.status().learner())
+                .count();
         // Without a quorum the list of voters is unknown.
-        int all = state.voters().isEmpty() ? state.reports().size() : state.voters().size();
+        int all = state.voters().isEmpty()
+                ? state.reports().size()
+                : state.voters().size();
         if (healthy == all || !state.isOneCluster() || requiresLogin(state)) {
             return Optional.empty();
         } else if (state.answered().isEmpty()) {
-            return Optional.of(
-                    new ClusterProblem(CLUSTER, "state unknown: no member could be queried", ""));
+            return Optional.of(new ClusterProblem(CLUSTER, "state unknown: no member could be queried", ""));
         }
         String summary;
         String help = "";
         if (!state.hasQuorum()) {
             boolean lost = state.answered().stream().anyMatch(a -> a.status().leader() == 0);
-            summary =
-                    lost
-                            ? "the quorum is lost, and the cluster serves no requests"
-                            : "no quorum was found";
-            help =
-                    lost
-                            ? "start members until a majority is running; if they are permanently lost: etcd-restore.yml"
-                            : "";
+            summary = lost ? "the quorum is lost, and the cluster serves no requests" : "no quorum was found";
+            help = lost
+                    ? "start members until a majority is running; if they are permanently lost: etcd-restore.yml"
+                    : "";
         } else {
             summary = state.alarms().isEmpty() ? "still serving" : "serving reads only";
         }
         return Optional.of(
-                new ClusterProblem(
-                        CLUSTER,
-                        summary + ", " + healthy + " of " + all + " voters are healthy",
-                        help));
+                new ClusterProblem(CLUSTER, summary + ", " + healthy + " of " + all + " voters are healthy", help));
     }
 
     /**
@@ -94,7 +89,11 @@ public final class ClusterHealthCheck {
                 && answered.size() > state.reports().size() / 2
                 && !requiresLogin(state)
                 && (answered.stream().anyMatch(a -> !a.isHealthy())
-                        || answered.stream().map(a -> a.status().leader()).distinct().count() > 1);
+                        || answered.stream()
+                                        .map(a -> a.status().leader())
+                                        .distinct()
+                                        .count()
+                                > 1);
     }
 
     /**
@@ -110,23 +109,15 @@ public final class ClusterHealthCheck {
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
             a.readFailure()
-                    .ifPresent(failed ->
-                            found.add(
-                                    new ClusterProblem(
-                                            a.host(),
-                                            (status.learner() ? "read" : "linearizable read")
-                                                    + " failed: "
-                                                    + failed.why(),
-                                            requiresLogin(failed)
-                                                    ? AuthStatus.CREDENTIALS_HELP
-                                                    : state.seeJournal(a))));
+                    .ifPresent(failed -> found.add(new ClusterProblem(
+                            a.host(),
+                            (status.learner() ? "read" : "linearizable read") + " failed: " + failed.why(),
+                            requiresLogin(failed) ? AuthStatus.CREDENTIALS_HELP : state.seeJournal(a))));
             if (status.raftIndex() - status.raftApplied() > MAX_APPLY_LAG) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                (status.raftIndex() - status.raftApplied())
-                                        + " log entries are not applied yet",
-                                "wait until it has caught up"));
+                found.add(new ClusterProblem(
+                        a.host(),
+                        (status.raftIndex() - status.raftApplied()) + " log entries are not applied yet",
+                        "wait until it has caught up"));
             }
         }
         found.addAll(alarms(state, _ -> true));
@@ -145,11 +136,10 @@ public final class ClusterHealthCheck {
     private static boolean requiresLogin(ClusterState state) {
         return !state.answered().isEmpty()
                 && state.answered().stream()
-                        .allMatch(a ->
-                                a.status().leader() != 0
-                                        && a.readFailure()
-                                                .filter(ClusterHealthCheck::requiresLogin)
-                                                .isPresent());
+                        .allMatch(a -> a.status().leader() != 0
+                                && a.readFailure()
+                                        .filter(ClusterHealthCheck::requiresLogin)
+                                        .isPresent());
     }
 
     /**
@@ -163,17 +153,16 @@ public final class ClusterHealthCheck {
                         || members.stream().anyMatch(m -> state.byId(m.id()).isEmpty())
                 ? List.of()
                 : state.silent().stream()
-                        .map(s ->
-                                new ClusterProblem(
-                                        s.host(),
-                                        "not a member of this cluster, whose "
-                                                + members.size()
-                                                + " members are on the other hosts",
-                                        "exclude it with -l 'all:!"
-                                                + s.host()
-                                                + "', or "
-                                                + afterDowngrade(state)
-                                                + "add it as a member: etcd-replace-member.yml"))
+                        .map(s -> new ClusterProblem(
+                                s.host(),
+                                "not a member of this cluster, whose "
+                                        + members.size()
+                                        + " members are on the other hosts",
+                                "exclude it with -l 'all:!"
+                                        + s.host()
+                                        + "', or "
+                                        + afterDowngrade(state)
+                                        + "add it as a member: etcd-replace-member.yml"))
                         .toList();
     }
 
@@ -192,12 +181,11 @@ public final class ClusterHealthCheck {
     private static String afterDowngrade(ClusterState state) {
         return downgrade(state)
                 .filter(_ -> state.voters().size() != 2) // with two voters the join cancels it
-                .map(d ->
-                        "once the downgrade is finished, or cancelled"
-                                + MinorVersion.parse(d.target())
-                                        .map(to -> " with " + to.next().rollbackPlaybook())
-                                        .orElse("")
-                                + ", ")
+                .map(d -> "once the downgrade is finished, or cancelled"
+                        + MinorVersion.parse(d.target())
+                                .map(to -> " with " + to.next().rollbackPlaybook())
+                                .orElse("")
+                        + ", ")
                 .orElse("");
     }
 
@@ -206,28 +194,26 @@ public final class ClusterHealthCheck {
         if (!state.isOneCluster()) {
             return;
         }
-        List<ListedMember> missing =
-                state.listed().stream().filter(l -> state.byId(l.id()).isEmpty()).toList();
+        List<ListedMember> missing = state.listed().stream()
+                .filter(l -> state.byId(l.id()).isEmpty())
+                .toList();
         if (state.silent().isEmpty()) {
             for (ListedMember listed : missing) {
-                found.add(
-                        new ClusterProblem(
-                                "member " + describe(listed),
-                                "not on any host of this play",
-                                "add its host to the play: to its inventory group, and to -l if used; if it is permanently lost: etcd-replace-member.yml -e etcd_remove="
-                                        + (listed.name().isEmpty()
-                                                ? MemberStatus.hex(listed.id())
-                                                : listed.name())));
+                found.add(new ClusterProblem(
+                        "member " + describe(listed),
+                        "not on any host of this play",
+                        "add its host to the play: to its inventory group, and to -l if used; if it is permanently"
+                                + " lost: etcd-replace-member.yml -e etcd_remove="
+                                + (listed.name().isEmpty() ? MemberStatus.hex(listed.id()) : listed.name())));
             }
         } else if (missing.size() > state.silent().size()) {
-            found.add(
-                    new ClusterProblem(
-                            CLUSTER,
-                            missing.size()
-                                    + " members did not respond, but only "
-                                    + state.silent().size()
-                                    + " hosts of this play are unaccounted for",
-                            "add the missing hosts to the inventory"));
+            found.add(new ClusterProblem(
+                    CLUSTER,
+                    missing.size()
+                            + " members did not respond, but only "
+                            + state.silent().size()
+                            + " hosts of this play are unaccounted for",
+                    "add the missing hosts to the inventory"));
         }
     }
 
@@ -238,29 +224,25 @@ public final class ClusterHealthCheck {
         for (MemberReport.Answered a : state.answered()) {
             String other = hosts.putIfAbsent(a.status().id(), a.host());
             if (other != null) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "its endpoint leads to the member on " + other,
-                                "set etcd_endpoint for each host to the address of its own member"));
+                found.add(new ClusterProblem(
+                        a.host(),
+                        "its endpoint leads to the member on " + other,
+                        "set etcd_endpoint for each host to the address of its own member"));
             }
             clusters.add(MemberStatus.hex(a.status().cluster()));
         }
         List<ClusterProblem> rebootstrapped = RebootstrappedMemberCheck.findings(state);
         found.addAll(rebootstrapped);
         if (clusters.size() > 1 + rebootstrapped.size()) {
-            found.add(
-                    new ClusterProblem(
-                            CLUSTER,
-                            "the hosts belong to several clusters: "
-                                    + state.answered().stream()
-                                            .map(a ->
-                                                    a.host()
-                                                            + " to "
-                                                            + MemberStatus.hex(
-                                                                    a.status().cluster()))
-                                            .collect(Collectors.joining(", ")),
-                            severalClustersHelp(state)));
+            found.add(new ClusterProblem(
+                    CLUSTER,
+                    "the hosts belong to several clusters: "
+                            + state.answered().stream()
+                                    .map(a -> a.host()
+                                            + " to "
+                                            + MemberStatus.hex(a.status().cluster()))
+                                    .collect(Collectors.joining(", ")),
+                    severalClustersHelp(state)));
         }
         if (clusters.size() > 1) {
             return;
@@ -269,20 +251,17 @@ public final class ClusterHealthCheck {
         if (!answered.isEmpty()
                 && state.silent().isEmpty()
                 && answered.stream().allMatch(a -> a.status().learner())) {
-            found.add(
-                    new ClusterProblem(
-                            CLUSTER,
-                            "no voting member is on a host of this play",
-                            "add the other members' hosts to the inventory"));
+            found.add(new ClusterProblem(
+                    CLUSTER,
+                    "no voting member is on a host of this play",
+                    "add the other members' hosts to the inventory"));
         }
         for (MemberReport.Answered a : state.answered()) {
             if (!a.members().isEmpty() && !sameMembers(a.members(), state.listed())) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "its member list differs from that of the others",
-                                "check whether a membership change is under way: etcdctl member"
-                                        + " list"));
+                found.add(new ClusterProblem(
+                        a.host(),
+                        "its member list differs from that of the others",
+                        "check whether a membership change is under way: etcdctl member" + " list"));
             }
         }
     }
@@ -291,16 +270,14 @@ public final class ClusterHealthCheck {
         return DefaultMembers.in(state).stream()
                 .findFirst()
                 .map(lone ->
-                        ("%1$s runs a single-member etcd on localhost that has data; to make it a member of the other cluster, stop it there"
-                                        + " (systemctl stop %2$s), move its data aside with etcd-replace-member.yml -e etcd_remove=%1$s, then run that playbook without etcd_remove")
+                        ("%1$s runs a single-member etcd on localhost that has data; to make it a member of the other"
+                                        + " cluster, stop it there (systemctl stop %2$s), move its data aside with"
+                                        + " etcd-replace-member.yml -e etcd_remove=%1$s, then run that playbook without"
+                                        + " etcd_remove")
                                 .formatted(
                                         lone.host(),
-                                        state.units()
-                                                .getOrDefault(
-                                                        lone.host(),
-                                                        MemberAccess.DEFAULTS.unit())))
-                .orElse(
-                        "select one cluster at a time with -l, or give the play a strategy with partition");
+                                        state.units().getOrDefault(lone.host(), MemberAccess.DEFAULTS.unit())))
+                .orElse("select one cluster at a time with -l, or give the play a strategy with partition");
     }
 
     static boolean sameMembers(List<ListedMember> a, List<ListedMember> b) {
@@ -323,27 +300,25 @@ public final class ClusterHealthCheck {
         TreeSet<Long> leaders = new TreeSet<>();
         for (MemberReport.Answered a : state.answered()) {
             if (a.status().leader() == 0) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "has no leader",
-                                "check that it can reach the other members' peer addresses, and that their certificates are valid"));
+                found.add(new ClusterProblem(
+                        a.host(),
+                        "has no leader",
+                        "check that it can reach the other members' peer addresses, and that their"
+                                + " certificates are valid"));
             } else {
                 leaders.add(a.status().leader());
             }
         }
         if (leaders.size() > 1) {
-            found.add(
-                    new ClusterProblem(
-                            CLUSTER,
-                            "the members disagree on the leader: "
-                                    + state.answered().stream()
-                                            .map(a ->
-                                                    a.host()
-                                                            + " says "
-                                                            + state.name(a.status().leader()))
-                                            .collect(Collectors.joining(", ")),
-                            "wait a moment: leadership is changing"));
+            found.add(new ClusterProblem(
+                    CLUSTER,
+                    "the members disagree on the leader: "
+                            + state.answered().stream()
+                                    .map(a -> a.host()
+                                            + " says "
+                                            + state.name(a.status().leader()))
+                                    .collect(Collectors.joining(", ")),
+                    "wait a moment: leadership is changing"));
         }
     }
 
@@ -353,23 +328,19 @@ public final class ClusterHealthCheck {
     public static List<ClusterProblem> alarms(ClusterState state, Predicate<MemberAlarm> filter) {
         return state.alarms().stream()
                 .filter(filter)
-                .map(alarm ->
-                        new ClusterProblem(
-                                alarm.member() == 0 ? CLUSTER : state.name(alarm.member()),
-                                "alarm " + alarm.kind(),
-                                switch (alarm.kind()) {
-                                    case "NOSPACE" ->
-                                            "reclaim space and disarm the alarm: etcd-defrag.yml; or, if quota-backend-bytes is too small, raise it and run etcd-rolling-restart.yml, then etcdctl alarm disarm";
-                                    case MemberAlarm.CORRUPT ->
-                                            replaceHelp(
-                                                            state,
-                                                            alarm.member() == 0
-                                                                    ? "ID"
-                                                                    : MemberStatus.hex(
-                                                                            alarm.member()))
-                                                    + "; only then etcdctl alarm disarm";
-                                    default -> "find the cause, then etcdctl alarm disarm";
-                                }))
+                .map(alarm -> new ClusterProblem(
+                        alarm.member() == 0 ? CLUSTER : state.name(alarm.member()),
+                        "alarm " + alarm.kind(),
+                        switch (alarm.kind()) {
+                            case "NOSPACE" ->
+                                "reclaim space and disarm the alarm: etcd-defrag.yml; or, if quota-backend-bytes is"
+                                        + " too small, raise it and run etcd-rolling-restart.yml, then etcdctl alarm"
+                                        + " disarm";
+                            case MemberAlarm.CORRUPT ->
+                                replaceHelp(state, alarm.member() == 0 ? "ID" : MemberStatus.hex(alarm.member()))
+                                        + "; only then etcdctl alarm disarm";
+                            default -> "find the cause, then etcdctl alarm disarm";
+                        }))
                 .toList();
     }
 

@@ -18,8 +18,9 @@ public record ClusterProblem(String who, String seen, String help) {
     /** Joins the problems into one line, grouping the hosts that share an observation. */
     public static String seen(List<ClusterProblem> findings) {
         SequencedMap<String, SequencedSet<String>> hostsByObservation = new LinkedHashMap<>();
-        findings.forEach(f ->
-                hostsByObservation.computeIfAbsent(f.seen, _ -> new LinkedHashSet<>()).add(f.who));
+        findings.forEach(f -> hostsByObservation
+                .computeIfAbsent(f.seen, _ -> new LinkedHashSet<>())
+                .add(f.who));
         return hostsByObservation.entrySet().stream()
                 .map(e -> String.join(", ", e.getValue()) + ": " + e.getKey())
                 .collect(Collectors.joining("; "));

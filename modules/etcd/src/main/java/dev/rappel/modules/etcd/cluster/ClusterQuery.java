@@ -47,11 +47,11 @@ public final class ClusterQuery {
         if (!host.isPlanning()) {
             return now(host, connections);
         }
-        List<String> names = host.partitionHosts().stream().map(HostAccess::name).toList();
-        List<MemberAccess> each = host.partitionHosts().stream().map(connections::of).toList();
-        Recent recent =
-                host.connectionCache()
-                        .get(new RecentKey(each), names, Recent.class, _ -> true, Recent::new);
+        List<String> names =
+                host.partitionHosts().stream().map(HostAccess::name).toList();
+        List<MemberAccess> each =
+                host.partitionHosts().stream().map(connections::of).toList();
+        Recent recent = host.connectionCache().get(new RecentKey(each), names, Recent.class, _ -> true, Recent::new);
         return recent.of(() -> now(host, connections));
     }
 
@@ -104,11 +104,7 @@ public final class ClusterQuery {
         return new ClusterState(
                 Parallel.all(
                         hosts,
-                        h ->
-                                queryMember(
-                                        h.name(),
-                                        () -> MemberConnector.open(h, connections),
-                                        Optional.empty())),
+                        h -> queryMember(h.name(), () -> MemberConnector.open(h, connections), Optional.empty())),
                 units(hosts, connections));
     }
 
@@ -116,16 +112,9 @@ public final class ClusterQuery {
      * Queries another member at its client URL, through the connection to a host of its cluster.
      */
     static MemberReport remote(
-            HostAccess via,
-            MemberAccess access,
-            ListedMember member,
-            String url,
-            String clusterVersion)
+            HostAccess via, MemberAccess access, ListedMember member, String url, String clusterVersion)
             throws InterruptedException {
-        return queryMember(
-                member.name(),
-                () -> MemberConnector.remote(via, access, url),
-                Optional.of(clusterVersion));
+        return queryMember(member.name(), () -> MemberConnector.remote(via, access, url), Optional.of(clusterVersion));
     }
 
     @FunctionalInterface
@@ -133,9 +122,9 @@ public final class ClusterQuery {
         EtcdClient open() throws Failure, InterruptedException;
     }
 
-    private static Map<String, String> units(
-            List<HostAccess> hosts, MemberAccessByHost connections) {
-        return hosts.stream().collect(toMap(HostAccess::name, h -> connections.of(h).unit()));
+    private static Map<String, String> units(List<HostAccess> hosts, MemberAccessByHost connections) {
+        return hosts.stream()
+                .collect(toMap(HostAccess::name, h -> connections.of(h).unit()));
     }
 
     /**
@@ -151,13 +140,11 @@ public final class ClusterQuery {
     /**
      * Queries one member, returning a {@link MemberReport.Silent} instead of throwing if it fails.
      */
-    private static MemberReport queryMember(
-            String host, Connector connector, Optional<String> clusterVersion)
+    private static MemberReport queryMember(String host, Connector connector, Optional<String> clusterVersion)
             throws InterruptedException {
         try (EtcdClient rpc = connector.open()) {
             MemberStatus status = rpc.status();
-            String version =
-                    clusterVersion.isPresent() ? clusterVersion.get() : rpc.clusterVersion();
+            String version = clusterVersion.isPresent() ? clusterVersion.get() : rpc.clusterVersion();
             List<ListedMember> members = List.of();
             List<MemberAlarm> alarms = List.of();
             Optional<MemberReport.ReadFailure> readFailure = Optional.empty();
@@ -175,11 +162,8 @@ public final class ClusterQuery {
                     alarms = rpc.alarms();
                 }
             } catch (Failure e) {
-                readFailure =
-                        Optional.of(
-                                new MemberReport.ReadFailure(
-                                        MemberReason.of(e),
-                                        e.why().isEmpty() ? e.what() : e.why()));
+                readFailure = Optional.of(
+                        new MemberReport.ReadFailure(MemberReason.of(e), e.why().isEmpty() ? e.what() : e.why()));
             }
             return new MemberReport.Answered(host, status, version, members, alarms, readFailure);
         } catch (Failure e) {

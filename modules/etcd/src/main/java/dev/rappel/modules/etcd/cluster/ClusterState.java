@@ -21,8 +21,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
 
     /** Returns help that points to the member's journal. */
     public String seeJournal(MemberReport member) {
-        return "see its journal: journalctl -u "
-                + units.getOrDefault(member.host(), MemberAccess.DEFAULTS.unit());
+        return "see its journal: journalctl -u " + units.getOrDefault(member.host(), MemberAccess.DEFAULTS.unit());
     }
 
     public List<MemberReport.Answered> answered() {
@@ -69,8 +68,9 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
     /** Returns those of the given hosts that run a healthy voting member. */
     public List<HostAccess> voters(List<HostAccess> hosts) {
         return hosts.stream()
-                .filter(h ->
-                        on(h.name()).filter(a -> a.isHealthy() && !a.status().learner()).isPresent())
+                .filter(h -> on(h.name())
+                        .filter(a -> a.isHealthy() && !a.status().learner())
+                        .isPresent())
                 .toList();
     }
 
@@ -95,11 +95,10 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
     /** Whether a majority of the voters is healthy without the given host. */
     boolean hasQuorumWithout(String host) {
         List<ListedMember> voters = voters();
-        long healthy =
-                voters.stream()
-                        .flatMap(v -> byId(v.id()).stream())
-                        .filter(a -> a.isHealthy() && !a.host().equals(host))
-                        .count();
+        long healthy = voters.stream()
+                .flatMap(v -> byId(v.id()).stream())
+                .filter(a -> a.isHealthy() && !a.host().equals(host))
+                .count();
         return healthy > voters.size() / 2;
     }
 
@@ -120,11 +119,10 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
      */
     public String name(long id) {
         return byId(id).map(MemberReport::host)
-                .or(() ->
-                        listed().stream()
-                                .filter(l -> l.id() == id)
-                                .map(l -> l.name() + " (" + MemberStatus.hex(id) + ")")
-                                .findFirst())
+                .or(() -> listed().stream()
+                        .filter(l -> l.id() == id)
+                        .map(l -> l.name() + " (" + MemberStatus.hex(id) + ")")
+                        .findFirst())
                 .orElseGet(() -> "member " + MemberStatus.hex(id));
     }
 }

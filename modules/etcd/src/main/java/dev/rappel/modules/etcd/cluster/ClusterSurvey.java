@@ -27,22 +27,18 @@ public final class ClusterSurvey {
     public static ClusterState of(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         if (host.partitionHosts().size() > MAX_HOSTS_AT_ONCE) {
-            ClusterState state =
-                    withRemoteMembers(
-                            host, connections, ClusterQuery.of(List.of(host), connections));
+            ClusterState state = withRemoteMembers(host, connections, ClusterQuery.of(List.of(host), connections));
             if (!state.listed().isEmpty() && missing(state).isEmpty()) {
                 return state;
             }
         }
         ClusterState all = ClusterQuery.includingDefaultMembers(host, connections);
         Optional<Long> cluster = clusterOf(host, connections, all);
-        List<MemberReport> own =
-                all.reports().stream()
-                        .filter(report ->
-                                report instanceof MemberReport.Answered answered
-                                        ? cluster.equals(Optional.of(answered.status().cluster()))
-                                        : report.host().equals(host.name()))
-                        .toList();
+        List<MemberReport> own = all.reports().stream()
+                .filter(report -> report instanceof MemberReport.Answered answered
+                        ? cluster.equals(Optional.of(answered.status().cluster()))
+                        : report.host().equals(host.name()))
+                .toList();
         return withRemoteMembers(host, connections, new ClusterState(own, all.units()));
     }
 
@@ -50,44 +46,38 @@ public final class ClusterSurvey {
     public static ClusterState beyondPlay(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         ClusterState state = ClusterQuery.at(host, connections);
-        return state.silent().isEmpty() && state.isOneCluster()
-                ? withRemoteMembers(host, connections, state)
-                : state;
+        return state.silent().isEmpty() && state.isOneCluster() ? withRemoteMembers(host, connections, state) : state;
     }
 
     /**
      * Returns the ID of the host's cluster. An unresponsive member is assigned to the one cluster
      * that is missing a member of its name.
      */
-    private static Optional<Long> clusterOf(
-            HostAccess host, MemberAccessByHost connections, ClusterState all)
+    private static Optional<Long> clusterOf(HostAccess host, MemberAccessByHost connections, ClusterState all)
             throws Failure, InterruptedException {
         Optional<MemberReport.Answered> self = all.on(host.name());
         if (self.isPresent() || all.answered().isEmpty()) {
             return self.map(answered -> answered.status().cluster());
         }
         Optional<String> name =
-                ConfiguredMember.read(host, connections.of(host).unit())
-                        .map(ConfiguredMember::name);
-        List<Long> candidates =
-                all.answered().stream()
-                        .filter(answered ->
-                                answered.members().stream()
-                                        .anyMatch(listed ->
-                                                name.equals(Optional.of(listed.name()))
-                                                        && all.byId(listed.id()).isEmpty()))
-                        .map(answered -> answered.status().cluster())
-                        .distinct()
-                        .toList();
+                ConfiguredMember.read(host, connections.of(host).unit()).map(ConfiguredMember::name);
+        List<Long> candidates = all.answered().stream()
+                .filter(answered -> answered.members().stream()
+                        .anyMatch(listed -> name.equals(Optional.of(listed.name()))
+                                && all.byId(listed.id()).isEmpty()))
+                .map(answered -> answered.status().cluster())
+                .distinct()
+                .toList();
         return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
     }
 
     private static List<ListedMember> missing(ClusterState state) {
-        return state.listed().stream().filter(listed -> state.byId(listed.id()).isEmpty()).toList();
+        return state.listed().stream()
+                .filter(listed -> state.byId(listed.id()).isEmpty())
+                .toList();
     }
 
-    private static ClusterState withRemoteMembers(
-            HostAccess host, MemberAccessByHost connections, ClusterState state)
+    private static ClusterState withRemoteMembers(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
         List<ListedMember> missing = missing(state);
         if (missing.isEmpty()) {

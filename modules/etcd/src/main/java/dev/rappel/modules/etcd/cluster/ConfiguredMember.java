@@ -18,8 +18,7 @@ public record ConfiguredMember(String name, List<String> peerUrls) {
     }
 
     /** Reads the options of the unit's process; empty if they are not readable. */
-    public static Optional<ConfiguredMember> read(HostAccess host, String unit)
-            throws Failure, InterruptedException {
+    public static Optional<ConfiguredMember> read(HostAccess host, String unit) throws Failure, InterruptedException {
         RunningMemberOptions options;
         try {
             options = RunningMemberOptions.of(host, unit);

@@ -12,15 +12,14 @@ final class DefaultMembers {
 
     /** Reports hosts whose default member was never written to as hosts without a member. */
     static ClusterState ignoringEmpty(ClusterState state) {
-        List<MemberReport.Answered> empty =
-                in(state).stream().filter(member -> member.status().revision() <= 1).toList();
+        List<MemberReport.Answered> empty = in(state).stream()
+                .filter(member -> member.status().revision() <= 1)
+                .toList();
         return new ClusterState(
                 state.reports().stream()
-                        .map(report ->
-                                report instanceof MemberReport.Answered answered
-                                                && empty.contains(answered)
-                                        ? silent(report.host())
-                                        : report)
+                        .map(report -> report instanceof MemberReport.Answered answered && empty.contains(answered)
+                                ? silent(report.host())
+                                : report)
                         .toList(),
                 state.units());
     }

@@ -14,20 +14,23 @@ enum ExitExplainer {
      */
     OTHER_DOWNGRADE(
             "not allowed to join when downgrade is enabled",
-            "a downgrade is enabled on its cluster, which prevents members of this version from starting. Cancel it with etcdctl 3.6 or later: etcdctl downgrade cancel (against 3.5 members it reports a timeout but succeeds). A 3.5 member must then be started once with 3.6 to apply the cancellation"),
+            "a downgrade is enabled on its cluster, which prevents members of this version from starting. Cancel it"
+                    + " with etcdctl 3.6 or later: etcdctl downgrade cancel (against 3.5 members it reports a timeout but"
+                    + " succeeds). A 3.5 member must then be started once with 3.6 to apply the cancellation"),
     /** Logged by 3.4, with the version in the message (membership/cluster.go, detectDowngrade). */
     UNPREPARED_3_4(
             "\\(etcd 3\\.4\\.\\S+ in a cluster of 3\\.5"
                     + "|current version: 3\\.4\\.\\S+ is lower than determined cluster version: 3\\.5",
-            "etcd 3.4 starts on 3.5 data only with next-cluster-version-compatible (since 3.4.32): reinstall 3.5, then downgrade with etcd-downgrade-3.5-to-3.4.yml, which sets it"),
+            "etcd 3.4 starts on 3.5 data only with next-cluster-version-compatible (since 3.4.32): reinstall 3.5, then"
+                    + " downgrade with etcd-downgrade-3.5-to-3.4.yml, which sets it"),
     /**
      * Detected by the schema check at startup since 3.6 (storage/schema), and from the cluster
      * version before that.
      */
     OLDER_THAN_DATA(
-            JournalExplainer.NEWER_DATA
-                    + "|lower than determined cluster version|cannot be downgraded",
-            "its binary is older than its data, and a downgrade was never enabled or has been cancelled; to reinstall the newer binary: "
+            JournalExplainer.NEWER_DATA + "|lower than determined cluster version|cannot be downgraded",
+            "its binary is older than its data, and a downgrade was never enabled or has been cancelled; to reinstall"
+                    + " the newer binary: "
                     + Constants.PLAYBOOKS_BACK),
     /** Logged by 3.4 on data written by 3.6 or later (mvcc/kvstore.go, restore). */
     OLDER_THAN_3_5(
@@ -36,18 +39,21 @@ enum ExitExplainer {
     /** Affects 3.7.0 to 3.7.3; later releases skip such entries. */
     ENTRIES_OF_3_5(
             "unmarshal should never fail",
-            "etcd 3.7.0 to 3.7.3 cannot read log entries that 3.5 wrote: install 3.7.4 or later; or reinstall 3.6, start it, and upgrade with etcd-downgrade-cancel.yml, which gets past those entries"),
+            "etcd 3.7.0 to 3.7.3 cannot read log entries that 3.5 wrote: install 3.7.4 or later; or reinstall 3.6,"
+                    + " start it, and upgrade with etcd-downgrade-cancel.yml, which gets past those entries"),
     /** Logged by 3.6 on data written through the v2 API (storage/util.go, apply_v2.go). */
     V2_KEYS(
             "detected disallowed (?:custom content in v2store|v2 WAL)",
-            "its data contains v2 keys, with which 3.6 does not start: reinstall 3.5; the plan of etcd-upgrade-3.5-to-3.6.yml shows how to delete them"),
+            "its data contains v2 keys, with which 3.6 does not start: reinstall 3.5; the plan of"
+                    + " etcd-upgrade-3.5-to-3.6.yml shows how to delete them"),
     /**
      * Logged by a new member that tries to join (etcdserver/cluster_util.go,
      * isCompatibleWithCluster).
      */
     CANNOT_JOIN(
             "incompatible with current running cluster",
-            "a member without data must match the cluster version, and cannot join while a downgrade is enabled; to cancel the downgrade and start it: "
+            "a member without data must match the cluster version, and cannot join while a downgrade is enabled; to"
+                    + " cancel the downgrade and start it: "
                     + Constants.PLAYBOOKS_BACK),
     /**
      * The data directory is empty or lacks entries that the member has acknowledged (raft,
@@ -55,8 +61,7 @@ enum ExitExplainer {
      */
     LOST_DATA(
             "has already been bootstrapped|raft log corrupted, truncated, or lost",
-            "it has lost its data but is still in the member list: "
-                    + ClusterHealthCheck.replaceHelp("ID"));
+            "it has lost its data but is still in the member list: " + ClusterHealthCheck.replaceHelp("ID"));
 
     private final Pattern pattern;
     private final String help;

@@ -12,10 +12,9 @@ import java.util.stream.Stream;
 public final class JournalExplainer {
     private static final int MAX_EVIDENCE_LINES = 20;
     private static final Pattern FATAL =
-            Pattern.compile(
-                    "\"level\":\"(fatal|panic)\"|^panic:|^fatal error:|\\b[CF] \\||invalid downgrade"
-                            + "|flag provided but not defined|error verifying flags"
-                            + "|unrecognized feature gate|shadowed by corresponding");
+            Pattern.compile("\"level\":\"(fatal|panic)\"|^panic:|^fatal error:|\\b[CF] \\||invalid downgrade"
+                    + "|flag provided but not defined|error verifying flags"
+                    + "|unrecognized feature gate|shadowed by corresponding");
 
     /** Logged by systemd when it starts a unit. */
     private static final Pattern STARTING = Pattern.compile("^Starting .*\\.\\.\\.$");
@@ -29,13 +28,11 @@ public final class JournalExplainer {
      * The field that holds the cause. When a job panics, the message itself omits it (pkg/schedule,
      * executeJob).
      */
-    private static final Pattern ERROR =
-            Pattern.compile("\"(?:error|panic)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
+    private static final Pattern ERROR = Pattern.compile("\"(?:error|panic)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
     /** Captures the version of a binary that is too old, and the cluster version. */
     private static final Pattern VERSIONS =
-            Pattern.compile(
-                    "\"current-server-version\":\"([^\"]*)\",\"determined-cluster-version\":\"([^\"]*)\"");
+            Pattern.compile("\"current-server-version\":\"([^\"]*)\",\"determined-cluster-version\":\"([^\"]*)\"");
 
     /** A JSON-escaped quote or backslash. */
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\])");
@@ -63,14 +60,12 @@ public final class JournalExplainer {
      * @param log the command that prints the member's log
      */
     public static Failure failure(String host, String unit, String log, ScriptResult reply) {
-        List<String> lines =
-                Stream.concat(reply.out().lines(), reply.err().lines())
-                        .filter(line -> !line.isBlank())
-                        .toList();
+        List<String> lines = Stream.concat(reply.out().lines(), reply.err().lines())
+                .filter(line -> !line.isBlank())
+                .toList();
         if (reply.status() == DEPENDENT_UNIT_FAILED && !lines.isEmpty()) {
             List<String> others = lines.subList(1, lines.size());
-            return failure(
-                    host, lines.getFirst(), JOURNAL + lines.getFirst(), others, reply.status());
+            return failure(host, lines.getFirst(), JOURNAL + lines.getFirst(), others, reply.status());
         }
         return failure(host, unit, log, lines, reply.status());
     }
@@ -79,26 +74,26 @@ public final class JournalExplainer {
     public static String why(ScriptResult reply) {
         String why = failure("", "", reply).why();
         return reply.status() == DEPENDENT_UNIT_FAILED
-                ? reply.out().lines().findFirst().map(other -> other + ": " + why).orElse(why)
+                ? reply.out()
+                        .lines()
+                        .findFirst()
+                        .map(other -> other + ": " + why)
+                        .orElse(why)
                 : why;
     }
 
-    private static Failure failure(
-            String host, String unit, String logCommand, List<String> lines, int status) {
-        Optional<String> reported =
-                lines.stream()
-                        .filter(line -> line.startsWith("why "))
-                        .map(line -> line.substring(4))
-                        .findFirst();
-        List<String> log =
-                sinceStart(lines.stream().filter(line -> !line.startsWith("why ")).toList());
+    private static Failure failure(String host, String unit, String logCommand, List<String> lines, int status) {
+        Optional<String> reported = lines.stream()
+                .filter(line -> line.startsWith("why "))
+                .map(line -> line.substring(4))
+                .findFirst();
+        List<String> log = sinceStart(
+                lines.stream().filter(line -> !line.startsWith("why ")).toList());
         String summary = reported.orElse(log.isEmpty() ? "status " + status : log.getFirst());
         Optional<String> fatal = reason(log);
         return Failure.of(Failure.Kind.FAILED, unit + " on " + host + " is not serving")
                 .why(fatal.map(f -> summary + ": " + f).orElse(summary))
-                .help(
-                        fatal.flatMap(ExitExplainer::help)
-                                .orElse("see `" + logCommand + "` on " + host))
+                .help(fatal.flatMap(ExitExplainer::help).orElse("see `" + logCommand + "` on " + host))
                 .evidence(log.subList(Math.max(0, log.size() - MAX_EVIDENCE_LINES), log.size()));
     }
 
@@ -157,13 +152,11 @@ public final class JournalExplainer {
             return line.strip();
         }
         Matcher error = ERROR.matcher(line);
-        String reported =
-                error.find() ? message.group(1) + ": " + error.group(1) : message.group(1);
+        String reported = error.find() ? message.group(1) + ": " + error.group(1) : message.group(1);
         Matcher versions = VERSIONS.matcher(line);
         return ESCAPED.matcher(reported).replaceAll("$1")
                 + (versions.find()
-                        ? " (etcd %s in a cluster of %s)"
-                                .formatted(versions.group(1), versions.group(2))
+                        ? " (etcd %s in a cluster of %s)".formatted(versions.group(1), versions.group(2))
                         : "");
     }
 }

@@ -22,8 +22,7 @@ record ListeningSocket(InetAddress address, int port) {
             address[i] = bytes[i - i % WORD + WORD - 1 - i % WORD];
         }
         try {
-            return new ListeningSocket(
-                    InetAddress.getByAddress(address), HexFormat.fromHexDigits(part[1]));
+            return new ListeningSocket(InetAddress.getByAddress(address), HexFormat.fromHexDigits(part[1]));
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(text, e);
         }
@@ -38,16 +37,16 @@ record ListeningSocket(InetAddress address, int port) {
      */
     static List<Endpoint.Url> forClients(
             List<ListeningSocket> all, List<Endpoint.Url> written, List<Endpoint.Url> others) {
-        List<Endpoint.Url> same =
-                written.stream().filter(u -> all.stream().anyMatch(l -> l.isAt(u))).toList();
+        List<Endpoint.Url> same = written.stream()
+                .filter(u -> all.stream().anyMatch(l -> l.isAt(u)))
+                .toList();
         if (!same.isEmpty()) {
             return same;
         }
-        List<Endpoint.Url> remaining =
-                all.stream()
-                        .filter(l -> others.stream().noneMatch(o -> o.port() == l.port()))
-                        .map(ListeningSocket::url)
-                        .toList();
+        List<Endpoint.Url> remaining = all.stream()
+                .filter(l -> others.stream().noneMatch(o -> o.port() == l.port()))
+                .map(ListeningSocket::url)
+                .toList();
         return remaining.isEmpty() ? written : remaining;
     }
 

@@ -30,49 +30,52 @@ import java.util.Optional;
  */
 public record MemberAccess(
         @Doc("The systemd unit of the member.")
-                @DefaultFromVariable(UNIT_VARIABLE)
-                @DefaultValue("etcd")
-                @ExampleValue("etcd-main")
-                String unit,
-        @Doc(
-                        "The member's client URL as seen from its own host. Read from the member's configuration by default.")
-                @DefaultFromVariable("etcd_endpoint")
-                @ExampleValue("https://127.0.0.1:2379")
-                Optional<String> endpoint,
-        @Doc(
-                        "The CA file for the members' certificates, on the machine that runs rappel. Defaults to the CA in the member's configuration.")
-                @DefaultFromVariable("etcd_client_cacert")
-                @ExampleValue("/etc/ssl/etcd/ca.pem")
-                Optional<Path> cacert,
-        @Doc(
-                        "The client certificate file, on the machine that runs rappel. Defaults to the member's own certificate.")
-                @DefaultFromVariable("etcd_client_cert")
-                @ExampleValue("/etc/ssl/etcd/client.pem")
-                Optional<Path> cert,
+        @DefaultFromVariable(UNIT_VARIABLE)
+        @DefaultValue("etcd")
+        @ExampleValue("etcd-main")
+        String unit,
+
+        @Doc("The member's client URL as seen from its own host. Read from the member's configuration by default.")
+        @DefaultFromVariable("etcd_endpoint")
+        @ExampleValue("https://127.0.0.1:2379")
+        Optional<String> endpoint,
+
+        @Doc("The CA file for the members' certificates, on the machine that runs rappel. Defaults to the CA in the"
+                + " member's configuration.")
+        @DefaultFromVariable("etcd_client_cacert")
+        @ExampleValue("/etc/ssl/etcd/ca.pem")
+        Optional<Path> cacert,
+
+        @Doc("The client certificate file, on the machine that runs rappel. Defaults to the member's own certificate.")
+        @DefaultFromVariable("etcd_client_cert")
+        @ExampleValue("/etc/ssl/etcd/client.pem")
+        Optional<Path> cert,
+
         @Doc("The key of `cert`: PKCS#8, PKCS#1 or SEC1, without a passphrase.")
-                @DefaultFromVariable("etcd_client_key")
-                @ExampleValue("/etc/ssl/etcd/client-key.pem")
-                Optional<Path> key,
+        @DefaultFromVariable("etcd_client_key")
+        @ExampleValue("/etc/ssl/etcd/client-key.pem")
+        Optional<Path> key,
+
         @Doc("An etcd user with the root role. Required if authentication is enabled.")
-                @DefaultFromVariable("etcd_auth_user")
-                @ExampleValue("root")
-                Optional<String> user,
+        @DefaultFromVariable("etcd_auth_user")
+        @ExampleValue("root")
+        Optional<String> user,
+
         @Doc("The password of `user`.") @DefaultFromVariable("etcd_auth_password")
-                Optional<Value.Secret> password)
+        Optional<Value.Secret> password)
         implements MemberAccessByHost, ServiceClient {
     /** The variable that names the unit, for modules that need only the unit. */
     public static final String UNIT_VARIABLE = "etcd_unit";
 
     /** The defaults, which read everything from the member's configuration. */
-    public static final MemberAccess DEFAULTS =
-            new MemberAccess(
-                    "etcd",
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
+    public static final MemberAccess DEFAULTS = new MemberAccess(
+            "etcd",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     public MemberAccess {
         if (unit.isBlank()) {
@@ -99,17 +102,15 @@ public record MemberAccess(
 
     /** Returns the etcd credentials; empty if no user is set. */
     public Optional<EtcdCredentials> credentials() {
-        return user.map(name ->
-                new EtcdCredentials(
-                        name, password.orElseGet(() -> new Value.Secret(new Value.Text("")))));
+        return user.map(
+                name -> new EtcdCredentials(name, password.orElseGet(() -> new Value.Secret(new Value.Text("")))));
     }
 
     @Override
     public ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, this)) {
             MemberStatus status = rpc.status();
-            return new ServiceIdentity(
-                    "etcd", MemberStatus.hex(status.cluster()), status.leader() != 0);
+            return new ServiceIdentity("etcd", MemberStatus.hex(status.cluster()), status.leader() != 0);
         }
     }
 }

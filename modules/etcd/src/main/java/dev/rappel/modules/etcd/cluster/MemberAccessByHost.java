@@ -16,8 +16,7 @@ public interface MemberAccessByHost {
      *
      * @param access extracts the settings from the task's arguments
      */
-    static <A extends Record> MemberAccessByHost of(
-            ModuleCall<A> call, Function<A, MemberAccess> access) {
+    static <A extends Record> MemberAccessByHost of(ModuleCall<A> call, Function<A, MemberAccess> access) {
         Map<String, MemberAccess> cache = new ConcurrentHashMap<>();
         return host -> cache.computeIfAbsent(host.name(), name -> access.apply(call.on(name)));
     }

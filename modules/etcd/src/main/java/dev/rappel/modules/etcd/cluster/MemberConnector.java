@@ -44,9 +44,7 @@ public final class MemberConnector {
                         running,
                         EtcdClient.class,
                         EtcdClient::isReady,
-                        () ->
-                                EtcdClient.open(
-                                        host, endpoint(host, access, running), Optional.empty()))
+                        () -> EtcdClient.open(host, endpoint(host, access, running), Optional.empty()))
                 .borrow();
     }
 
@@ -61,8 +59,7 @@ public final class MemberConnector {
             if (user.isEmpty() || !refused.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
                 throw refused;
             }
-            return connect(
-                    host, access, authenticateAtVoter(host, connections, user.get(), refused));
+            return connect(host, access, authenticateAtVoter(host, connections, user.get(), refused));
         }
     }
 
@@ -70,19 +67,15 @@ public final class MemberConnector {
     static EtcdClient remote(HostAccess via, MemberAccess access, String clientUrl)
             throws Failure, InterruptedException {
         Endpoint.Url url = Endpoint.Url.parse(clientUrl);
-        Optional<EtcdClientTls> tls =
-                url.tls()
-                        ? Optional.of(
-                                ClientCertificates.of(via, access, running(via, access)).client())
-                        : Optional.empty();
+        Optional<EtcdClientTls> tls = url.tls()
+                ? Optional.of(
+                        ClientCertificates.of(via, access, running(via, access)).client())
+                : Optional.empty();
         return EtcdClient.open(
-                via,
-                new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()),
-                access.credentials());
+                via, new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()), access.credentials());
     }
 
-    private static EtcdClient connect(
-            HostAccess host, MemberAccess access, Optional<EtcdCredentials> user)
+    private static EtcdClient connect(HostAccess host, MemberAccess access, Optional<EtcdCredentials> user)
             throws Failure, InterruptedException {
         return EtcdClient.open(host, endpoint(host, access, running(host, access)), user);
     }
@@ -92,17 +85,11 @@ public final class MemberConnector {
      * Returns empty if authentication is disabled.
      */
     private static Optional<EtcdCredentials> authenticateAtVoter(
-            HostAccess learner,
-            MemberAccessByHost connections,
-            EtcdCredentials user,
-            Failure refused)
+            HostAccess learner, MemberAccessByHost connections, EtcdCredentials user, Failure refused)
             throws Failure, InterruptedException {
         for (HostAccess other : learner.partitionHosts()) {
             try (EtcdClient rpc = connect(other, connections.of(other), Optional.of(user))) {
-                return rpc.token()
-                        .map(token ->
-                                new EtcdCredentials(
-                                        user.user(), user.password(), Optional.of(token)));
+                return rpc.token().map(token -> new EtcdCredentials(user.user(), user.password(), Optional.of(token)));
             } catch (Failure ignored) {
                 // Try the next member.
             }
@@ -111,37 +98,30 @@ public final class MemberConnector {
     }
 
     /** Returns the member's data directory. */
-    public static String dataDir(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    public static String dataDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         return RunningMemberOptions.of(host, connections.of(host).unit()).dataDir();
     }
 
     /** Reads the running member's options, unless all connection settings were given. */
     private static RunningMemberOptions running(HostAccess host, MemberAccess access)
             throws Failure, InterruptedException {
-        boolean complete =
-                access.endpoint().isPresent()
-                        && (!Endpoint.Url.parse(access.endpoint().get()).tls()
-                                || (access.cacert().isPresent() && access.cert().isPresent()));
+        boolean complete = access.endpoint().isPresent()
+                && (!Endpoint.Url.parse(access.endpoint().get()).tls()
+                        || (access.cacert().isPresent() && access.cert().isPresent()));
         return complete ? RunningMemberOptions.NONE : RunningMemberOptions.of(host, access.unit());
     }
 
-    private static Endpoint endpoint(
-            HostAccess host, MemberAccess access, RunningMemberOptions running)
+    private static Endpoint endpoint(HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
-        Target place =
-                access.endpoint().isPresent()
-                        ? given(Endpoint.Url.parse(access.endpoint().get()))
-                        : detectTls(host, running, advertised(running));
+        Target place = access.endpoint().isPresent()
+                ? given(Endpoint.Url.parse(access.endpoint().get()))
+                : detectTls(host, running, advertised(running));
         Optional<Target> web = web(running, place.name());
         boolean tls = place.url().tls() || (web.isPresent() && web.get().url().tls());
         Optional<ClientCertificates> certificates =
                 tls ? Optional.of(ClientCertificates.of(host, access, running)) : Optional.empty();
         return endpoint(
-                place,
-                running,
-                certificates,
-                web.map(w -> endpoint(w, running, certificates, Optional.empty())));
+                place, running, certificates, web.map(w -> endpoint(w, running, certificates, Optional.empty())));
     }
 
     /**
@@ -158,11 +138,8 @@ public final class MemberConnector {
             Optional<Endpoint> web) {
         Endpoint.Url url = place.url();
         Optional<ClientCertificates> used = certificates.filter(_ -> url.tls());
-        String name =
-                used.map(c -> c.name(place.name()))
-                        .orElseGet(() -> listedName(running, place.name()));
-        return new Endpoint(
-                url.host(), url.port(), name, used.map(ClientCertificates::client), web);
+        String name = used.map(c -> c.name(place.name())).orElseGet(() -> listedName(running, place.name()));
+        return new Endpoint(url.host(), url.port(), name, used.map(ClientCertificates::client), web);
     }
 
     /**
@@ -170,15 +147,12 @@ public final class MemberConnector {
      * unlisted names; {@code *} allows all (server/embed/serve.go, accessController).
      */
     static String listedName(RunningMemberOptions running, String name) {
-        List<String> listed =
-                running.option("host-whitelist").stream()
-                        .flatMap(all -> Arrays.stream(all.split(",", -1)))
-                        .map(String::strip)
-                        .filter(one -> !one.isEmpty())
-                        .toList();
-        return listed.isEmpty() || listed.contains("*") || listed.contains(name)
-                ? name
-                : listed.getFirst();
+        List<String> listed = running.option("host-whitelist").stream()
+                .flatMap(all -> Arrays.stream(all.split(",", -1)))
+                .map(String::strip)
+                .filter(one -> !one.isEmpty())
+                .toList();
+        return listed.isEmpty() || listed.contains("*") || listed.contains(name) ? name : listed.getFirst();
     }
 
     /** Probes the member for TLS if its configuration file has changed since it started. */
@@ -204,13 +178,12 @@ public final class MemberConnector {
         List<Endpoint.Url> listenUrls = listenUrls(running);
         List<Endpoint.Url> advertised = urls(running, "advertise-client-urls");
         Endpoint.Url name = advertised.isEmpty() ? listenUrls.getFirst() : advertised.getFirst();
-        Endpoint.Url url =
-                listenUrls.stream()
-                        .filter(u -> u.host().equals(name.host()) && u.port() == name.port())
-                        .findFirst()
-                        .or(() -> listenUrls.stream().filter(u -> isWildcard(u.host())).findFirst())
-                        .map(MemberConnector::loopbackIfWildcard)
-                        .orElseGet(listenUrls::getFirst);
+        Endpoint.Url url = listenUrls.stream()
+                .filter(u -> u.host().equals(name.host()) && u.port() == name.port())
+                .findFirst()
+                .or(() -> listenUrls.stream().filter(u -> isWildcard(u.host())).findFirst())
+                .map(MemberConnector::loopbackIfWildcard)
+                .orElseGet(listenUrls::getFirst);
         return new Target(url, isWildcard(name.host()) ? url.host() : name.host());
     }
 
@@ -236,7 +209,8 @@ public final class MemberConnector {
         String option = "listen-client-http-urls";
         return running.option(option).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Target(loopbackIfWildcard(urls(running, option).getFirst()), name));
+                : Optional.of(
+                        new Target(loopbackIfWildcard(urls(running, option).getFirst()), name));
     }
 
     /** Replaces a wildcard address with the loopback address. */
@@ -248,8 +222,7 @@ public final class MemberConnector {
         return host.equals("0.0.0.0") || host.equals("::");
     }
 
-    private static List<Endpoint.Url> urls(RunningMemberOptions running, String option)
-            throws Failure {
+    private static List<Endpoint.Url> urls(RunningMemberOptions running, String option) throws Failure {
         List<Endpoint.Url> urls = new ArrayList<>();
         String configured = running.option(option).orElse("http://localhost:" + Endpoint.PORT);
         for (String url : Arrays.asList(configured.split(",", -1))) {

@@ -14,11 +14,7 @@ import java.util.stream.Stream;
  * @param servers the etcd URLs of the host's API server, if any
  */
 public record OtherEtcdInstances(
-        List<String> units,
-        List<String> users,
-        boolean container,
-        Optional<String> managed,
-        Optional<String> servers) {
+        List<String> units, List<String> users, boolean container, Optional<String> managed, Optional<String> servers) {
     private static final String UNIT = "unit ";
     private static final String USER = "user ";
 
@@ -51,8 +47,7 @@ public record OtherEtcdInstances(
      * @param runs whether that unit exists and is running
      */
     public String why(String unit, boolean runs) {
-        String named =
-                runs ? unit + " is running but has no etcd process" : "there is no unit " + unit;
+        String named = runs ? unit + " is running but has no etcd process" : "there is no unit " + unit;
         if (managed.isPresent()) {
             return named + "; " + managed.get() + " runs an embedded etcd there";
         } else if (!units.isEmpty()) {
@@ -78,7 +73,8 @@ public record OtherEtcdInstances(
         } else if (!units.isEmpty()) {
             return "name its unit: -e etcd_unit=" + String.join(" or -e etcd_unit=", units);
         } else if (container) {
-            return "change it with the tool that manages the container; to check its health, set etcd_endpoint and, for TLS, etcd_client_cacert, etcd_client_cert and etcd_client_key";
+            return "change it with the tool that manages the container; to check its health, set etcd_endpoint and,"
+                    + " for TLS, etcd_client_cacert, etcd_client_cert and etcd_client_key";
         } else if (!users.isEmpty()) {
             return "start it from a system unit instead";
         }

@@ -17,12 +17,7 @@ import java.util.function.Function;
  */
 public final class PeerConnector {
     private static final List<String> TLS_OPTIONS =
-            List.of(
-                    "trusted-ca-file",
-                    "cert-file",
-                    "key-file",
-                    "client-cert-file",
-                    "client-key-file");
+            List.of("trusted-ca-file", "cert-file", "key-file", "client-cert-file", "client-key-file");
 
     private PeerConnector() {}
 
@@ -32,27 +27,16 @@ public final class PeerConnector {
      * @param configured looks up an option of the host's member by name
      */
     public static EtcdClient open(
-            HostAccess via,
-            MemberAccess access,
-            Function<String, Optional<String>> configured,
-            Endpoint.Url url)
+            HostAccess via, MemberAccess access, Function<String, Optional<String>> configured, Endpoint.Url url)
             throws Failure, InterruptedException {
         Optional<EtcdClientTls> tls = Optional.empty();
         if (url.tls()) {
             Map<String, String> options = new HashMap<>();
-            TLS_OPTIONS.forEach(
-                    name -> configured.apply(name).ifPresent(value -> options.put(name, value)));
-            tls =
-                    Optional.of(
-                            ClientCertificates.of(
-                                            via,
-                                            access,
-                                            new RunningMemberOptions("", options, "/", List.of()))
-                                    .client());
+            TLS_OPTIONS.forEach(name -> configured.apply(name).ifPresent(value -> options.put(name, value)));
+            tls = Optional.of(ClientCertificates.of(via, access, new RunningMemberOptions("", options, "/", List.of()))
+                    .client());
         }
         return EtcdClient.open(
-                via,
-                new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()),
-                access.credentials());
+                via, new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()), access.credentials());
     }
 }

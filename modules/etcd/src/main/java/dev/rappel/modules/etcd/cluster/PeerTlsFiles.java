@@ -13,19 +13,12 @@ import java.util.stream.Stream;
  */
 public record PeerTlsFiles(String certificate, String key, Optional<String> trustedCa) {
     /** Reads the paths from the member's options; empty if it presents no certificate. */
-    public static Optional<PeerTlsFiles> of(HostAccess host, String unit)
-            throws Failure, InterruptedException {
+    public static Optional<PeerTlsFiles> of(HostAccess host, String unit) throws Failure, InterruptedException {
         RunningMemberOptions options = RunningMemberOptions.of(host, unit);
-        String prefix =
-                options.path("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
+        String prefix = options.path("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
         return options.path(prefix + "cert-file")
-                .flatMap(certificate ->
-                        options.path(prefix + "key-file")
-                                .map(key ->
-                                        new PeerTlsFiles(
-                                                certificate,
-                                                key,
-                                                options.path("peer-trusted-ca-file"))));
+                .flatMap(certificate -> options.path(prefix + "key-file")
+                        .map(key -> new PeerTlsFiles(certificate, key, options.path("peer-trusted-ca-file"))));
     }
 
     /** Whether a peer certificate file has changed since the member was started. */
@@ -34,12 +27,10 @@ public record PeerTlsFiles(String certificate, String key, Optional<String> trus
         RunningMemberOptions options = RunningMemberOptions.of(host, unit);
         String startTicks = options.process().substring(options.process().indexOf(' ') + 1);
         Stream<String> files =
-                Stream.of("peer-cert-file", "peer-client-cert-file")
-                        .flatMap(option -> options.path(option).stream());
-        return host.run(
-                        ScriptFactory.reading(
-                                ScriptFactory.text(PeerTlsFiles.class, "newer.sh"),
-                                Stream.concat(Stream.of(startTicks), files).toArray(String[]::new)))
+                Stream.of("peer-cert-file", "peer-client-cert-file").flatMap(option -> options.path(option).stream());
+        return host.run(ScriptFactory.reading(
+                        ScriptFactory.text(PeerTlsFiles.class, "newer.sh"),
+                        Stream.concat(Stream.of(startTicks), files).toArray(String[]::new)))
                 .ok();
     }
 }

@@ -32,16 +32,14 @@ public final class PendingDowngradeProbe {
      * Checks for an enabled downgrade that no member reports, retrying on the next member until the
      * answer is definite.
      */
-    public static DowngradeStatus pending(
-            HostAccess host, MemberAccessByHost connections, ClusterState state)
+    public static DowngradeStatus pending(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws InterruptedException {
         if (!hidesDowngrade(state)) {
             return DowngradeStatus.OFF;
         }
-        List<HostAccess> voters =
-                state.voters(host.partitionHosts()).stream()
-                        .filter(h -> state.on(h.name()).filter(m -> compare(m) == 0).isPresent())
-                        .toList();
+        List<HostAccess> voters = state.voters(host.partitionHosts()).stream()
+                .filter(h -> state.on(h.name()).filter(m -> compare(m) == 0).isPresent())
+                .toList();
         for (int i = 0; i < MAX_ATTEMPTS && !voters.isEmpty(); i++) {
             if (i > 0) {
                 host.pause(RETRY_DELAY);
@@ -77,6 +75,8 @@ public final class PendingDowngradeProbe {
     }
 
     private static int compare(MemberReport.Answered member) {
-        return MinorVersion.parse(member.status().version()).map(m -> m.compareTo(V3_5)).orElse(-1);
+        return MinorVersion.parse(member.status().version())
+                .map(m -> m.compareTo(V3_5))
+                .orElse(-1);
     }
 }

@@ -39,9 +39,7 @@ public final class QuorumGuard {
     static GuardVerdict judgeRollback(ClusterState state, String host) {
         GuardVerdict verdict = judge(state, host);
         boolean served = state.answered().stream().anyMatch(MemberReport.Answered::isHealthy);
-        return served && !state.hasQuorumWithout(host)
-                ? verdict
-                : new GuardVerdict.Allowed(verdict.seen());
+        return served && !state.hasQuorumWithout(host) ? verdict : new GuardVerdict.Allowed(verdict.seen());
     }
 
     /** Decides from a given state whether this host's member may be stopped. */
@@ -51,8 +49,7 @@ public final class QuorumGuard {
                 ? new GuardVerdict.Denied(
                         GuardVerdict.Reason.LEADER,
                         host + " is the leader",
-                        "leadership keeps returning to it; wait until elections stop, then run"
-                                + " again",
+                        "leadership keeps returning to it; wait until elections stop, then run" + " again",
                         verdict.seen())
                 : verdict;
     }
@@ -76,8 +73,7 @@ public final class QuorumGuard {
             if (seen.filter(MemberReport.Answered::isHealthy).isPresent()) {
                 healthy.add(seen.get().host());
             } else if (seen.isEmpty() || !seen.get().host().equals(host)) {
-                unhealthy.add(
-                        seen.map(MemberReport::host).orElseGet(() -> voterName(state, voter)));
+                unhealthy.add(seen.map(MemberReport::host).orElseGet(() -> voterName(state, voter)));
             }
         }
         Value.MapValue values = values(state, voters.size(), needed, healthy, unhealthy);
@@ -101,8 +97,7 @@ public final class QuorumGuard {
         }
         List<ClusterProblem> corruption = ClusterHealthCheck.alarms(state, MemberAlarm::isCorrupt);
         if (!corruption.isEmpty()) {
-            return new GuardVerdict.Denied(
-                    ClusterProblem.seen(corruption), ClusterProblem.help(corruption), values);
+            return new GuardVerdict.Denied(ClusterProblem.seen(corruption), ClusterProblem.help(corruption), values);
         }
         if (self.filter(s -> s.status().learner()).isPresent()
                 && voters.stream().noneMatch(v -> v.id() == self.get().status().id())) {
@@ -113,14 +108,11 @@ public final class QuorumGuard {
         }
         int remaining = (int) healthy.stream().filter(w -> !w.equals(host)).count();
         if (voters.size() == 1 && self.isPresent()) {
-            return new GuardVerdict.Allowed(
-                    values); // a single-member cluster cannot avoid downtime
+            return new GuardVerdict.Allowed(values); // a single-member cluster cannot avoid downtime
         }
         if (remaining < needed || !unhealthy.isEmpty()) {
             return new GuardVerdict.Denied(
-                    unhealthy.isEmpty()
-                            ? GuardVerdict.Reason.TOO_FEW_MEMBERS
-                            : GuardVerdict.Reason.PEERS_UNHEALTHY,
+                    unhealthy.isEmpty() ? GuardVerdict.Reason.TOO_FEW_MEMBERS : GuardVerdict.Reason.PEERS_UNHEALTHY,
                     "without "
                             + host
                             + " "
@@ -130,14 +122,13 @@ public final class QuorumGuard {
                             + " voters are left and "
                             + needed
                             + " are needed"
-                            + (unhealthy.isEmpty()
-                                    ? ""
-                                    : "; unhealthy: " + String.join(", ", unhealthy)),
+                            + (unhealthy.isEmpty() ? "" : "; unhealthy: " + String.join(", ", unhealthy)),
                     unhealthy.isEmpty()
                             ? "a two-member cluster cannot lose a member: add a third"
                             : "bring "
                                     + String.join(", ", unhealthy)
-                                    + " back first; a permanently lost member counts until it is removed: etcd-replace-member.yml -e etcd_remove=NAME",
+                                    + " back first; a permanently lost member counts until it is removed:"
+                                    + " etcd-replace-member.yml -e etcd_remove=NAME",
                     values);
         }
         return new GuardVerdict.Allowed(values);
@@ -156,11 +147,7 @@ public final class QuorumGuard {
     }
 
     private static Value.MapValue values(
-            ClusterState state,
-            int voters,
-            int needed,
-            List<String> healthy,
-            List<String> unhealthy) {
+            ClusterState state, int voters, int needed, List<String> healthy, List<String> unhealthy) {
         return new ResultBuilder()
                 .put("voters", voters)
                 .put("needed", needed)

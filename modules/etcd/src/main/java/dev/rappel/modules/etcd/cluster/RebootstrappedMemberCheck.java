@@ -21,16 +21,13 @@ final class RebootstrappedMemberCheck {
     }
 
     /** Finds the member's stale entry in its original cluster, by name or peer URL. */
-    private static Optional<ListedMember> staleEntry(
-            ClusterState state, MemberReport.Answered alone) {
+    private static Optional<ListedMember> staleEntry(ClusterState state, MemberReport.Answered alone) {
         ListedMember now = alone.members().getFirst();
         return state.answered().stream()
                 .filter(a -> a.status().cluster() != alone.status().cluster())
                 .filter(a -> a.members().size() > 1)
                 .flatMap(a -> a.members().stream().filter(l -> isAbsent(state, a, l)))
-                .filter(l ->
-                        l.name().equals(now.name())
-                                || !Collections.disjoint(l.peerUrls(), now.peerUrls()))
+                .filter(l -> l.name().equals(now.name()) || !Collections.disjoint(l.peerUrls(), now.peerUrls()))
                 .findFirst();
     }
 
@@ -38,15 +35,13 @@ final class RebootstrappedMemberCheck {
      * Also compares the cluster ID, because etcd derives the member ID from the peer URL and may
      * reuse it.
      */
-    private static boolean isAbsent(
-            ClusterState state, MemberReport.Answered of, ListedMember listed) {
+    private static boolean isAbsent(ClusterState state, MemberReport.Answered of, ListedMember listed) {
         return state.answered().stream()
                 .filter(a -> a.status().cluster() == of.status().cluster())
                 .noneMatch(a -> a.status().id() == listed.id());
     }
 
-    private static ClusterProblem finding(
-            ClusterState state, MemberReport.Answered alone, ListedMember before) {
+    private static ClusterProblem finding(ClusterState state, MemberReport.Answered alone, ListedMember before) {
         return new ClusterProblem(
                 alone.host(),
                 "lost its data and formed a cluster of its own; the others still list it as "

@@ -29,10 +29,7 @@ import org.yaml.snakeyaml.error.YAMLException;
  *     member started
  */
 record RunningMemberOptions(
-        String process,
-        Map<String, String> options,
-        String workingDirectory,
-        List<ListeningSocket> listening) {
+        String process, Map<String, String> options, String workingDirectory, List<ListeningSocket> listening) {
     /** A placeholder for when the member's options are not needed. */
     static final RunningMemberOptions NONE = new RunningMemberOptions("", Map.of(), "/", List.of());
 
@@ -43,103 +40,89 @@ record RunningMemberOptions(
 
     private static final long MAX_FILE_SIZE = 1 << 20;
 
-    private static final String FIND =
-            """
-            # How the member runs
-            main= group= began=0 state=
-            while IFS= read -r l; do # systemd 219 knows no --value
-                case $l in MainPID=*) main=${l#*=} ;; ControlGroup=*) group=${l#*=} ;;
-                LoadState=*) state=${l#*=} ;; ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
-            done <<X
-            $(systemctl show -p MainPID -p ControlGroup -p LoadState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
-            X
-            if [ "$state" = not-found ]; then
-                find_pod
-                main=$pid
-                if [ -z "$pid" ]; then
-                    etcd_elsewhere
-                    exit 6
-                fi
-            fi
-            [ -n "$main" ] || exit 7
-            if [ "$main" = 0 ]; then
-              case $(systemctl is-active "$1" 2>/dev/null) in
-                active) exit 8 ;;
-                inactive) ;; # One that was only stopped has nothing to say.
-                *) journalctl -q -o cat --no-pager -n 200 -u "$1" 2>/dev/null ;;
-              esac
-              exit 3
-            fi
-            find_etcd "$main" "$group"
+    private static final String FIND = """
+        # How the member runs
+        main= group= began=0 state=
+        while IFS= read -r l; do # systemd 219 knows no --value
+            case $l in MainPID=*) main=${l#*=} ;; ControlGroup=*) group=${l#*=} ;;
+            LoadState=*) state=${l#*=} ;; ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
+        done <<X
+        $(systemctl show -p MainPID -p ControlGroup -p LoadState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
+        X
+        if [ "$state" = not-found ]; then
+            find_pod
+            main=$pid
             if [ -z "$pid" ]; then
-                cat "/proc/$main/environ" >/dev/null || exit 4 # without the right to look nothing is found
                 etcd_elsewhere
-                exit 5
+                exit 6
             fi
-            stat=$(cat "/proc/$pid/stat") || exit 4
-            set -- ${stat##*)}
-            cwd=$(readlink "/proc/$pid/cwd")
-            told=$(tr '\\0' '\\n' <"/proc/$pid/environ" | grep '^ETCD_')
-            words=$(tr '\\0' '\\n' <"/proc/$pid/cmdline") || exit 4
-            printf '%s\\n%s\\n' "$pid ${20}" "$cwd"
-            case $told$words in *config-file* | *ETCD_CONFIG_FILE=*)
-                file=$(printf '%s\\n' "$told" "$words" | sed -n 's/^ETCD_CONFIG_FILE=//p; s/^--*config-file=//p
-                    /^--*config-file$/{n;p;}' | tail -n 1)
-                case $file in /*) ;; *) file=$cwd/$file ;; esac
-                read -r up _ </proc/uptime
-                started=$(($(date +%s) - ${up%.*} + ${began:-0} / 1000000))
-                if [ "$(stat -L -c %Y -- "$file" 2>/dev/null || echo 0)" -gt $((started + 1)) ]; then
-                    open=$(ls -l "/proc/$pid/fd" | sed -n 's/.*socket:\\[\\(.*\\)\\]$/ \\1 /p')
-                    cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null |
-                        while read -r _ at _ state _ _ _ _ _ socket _; do
-                            case $state$open in 0A*" $socket "*) echo "$at" ;; esac
-                        done
-                fi ;;
-            esac
-            printf 'env\\n%s\\nargs\\n%s\\n' "$told" "$words"
-            """;
+        fi
+        [ -n "$main" ] || exit 7
+        if [ "$main" = 0 ]; then
+          case $(systemctl is-active "$1" 2>/dev/null) in
+            active) exit 8 ;;
+            inactive) ;; # One that was only stopped has nothing to say.
+            *) journalctl -q -o cat --no-pager -n 200 -u "$1" 2>/dev/null ;;
+          esac
+          exit 3
+        fi
+        find_etcd "$main" "$group"
+        if [ -z "$pid" ]; then
+            cat "/proc/$main/environ" >/dev/null || exit 4 # without the right to look nothing is found
+            etcd_elsewhere
+            exit 5
+        fi
+        stat=$(cat "/proc/$pid/stat") || exit 4
+        set -- ${stat##*)}
+        cwd=$(readlink "/proc/$pid/cwd")
+        told=$(tr '\\0' '\\n' <"/proc/$pid/environ" | grep '^ETCD_')
+        words=$(tr '\\0' '\\n' <"/proc/$pid/cmdline") || exit 4
+        printf '%s\\n%s\\n' "$pid ${20}" "$cwd"
+        case $told$words in *config-file* | *ETCD_CONFIG_FILE=*)
+            file=$(printf '%s\\n' "$told" "$words" | sed -n 's/^ETCD_CONFIG_FILE=//p; s/^--*config-file=//p
+                /^--*config-file$/{n;p;}' | tail -n 1)
+            case $file in /*) ;; *) file=$cwd/$file ;; esac
+            read -r up _ </proc/uptime
+            started=$(($(date +%s) - ${up%.*} + ${began:-0} / 1000000))
+            if [ "$(stat -L -c %Y -- "$file" 2>/dev/null || echo 0)" -gt $((started + 1)) ]; then
+                open=$(ls -l "/proc/$pid/fd" | sed -n 's/.*socket:\\[\\(.*\\)\\]$/ \\1 /p')
+                cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null |
+                    while read -r _ at _ state _ _ _ _ _ socket _; do
+                        case $state$open in 0A*" $socket "*) echo "$at" ;; esac
+                    done
+            fi ;;
+        esac
+        printf 'env\\n%s\\nargs\\n%s\\n' "$told" "$words"
+        """;
 
     RunningMemberOptions {
         options = Map.copyOf(options);
         listening = List.copyOf(listening);
     }
 
-    static RunningMemberOptions of(HostAccess host, String unit)
-            throws Failure, InterruptedException {
-        ScriptResult reply =
-                host.run(
-                        Script.of(EtcdProcessScript.SCRIPT + FIND, SCRIPT, new Value.Text(unit))
-                                .having(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
+    static RunningMemberOptions of(HostAccess host, String unit) throws Failure, InterruptedException {
+        ScriptResult reply = host.run(Script.of(EtcdProcessScript.SCRIPT + FIND, SCRIPT, new Value.Text(unit))
+                .having(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
         if (reply.status() == 3) {
             throw notRunning(host.name(), unit, reply.out().lines().toList());
         } else if (reply.status() == 5 || reply.status() == 6) {
             // Do not fall back to the default address: another cluster may be listening there.
             OtherEtcdInstances other = OtherEtcdInstances.parse(reply.out());
             throw Failure.of(Failure.Kind.FAILED, "the member cannot be found")
-                    .reason(
-                            reply.status() == 5
-                                    ? MemberReason.PROCESS_NOT_FOUND
-                                    : MemberReason.UNIT_NOT_FOUND)
+                    .reason(reply.status() == 5 ? MemberReason.PROCESS_NOT_FOUND : MemberReason.UNIT_NOT_FOUND)
                     .why(other.why(unit, reply.status() == 5))
                     .help(other.help());
         } else if (reply.status() == 7) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "cannot query the unit " + unit + " on " + host.name())
+            throw Failure.of(Failure.Kind.FAILED, "cannot query the unit " + unit + " on " + host.name())
                     .why("systemctl show did not answer")
-                    .help(
-                            "check: systemctl status "
-                                    + unit
-                                    + "; without systemd, set etcd_endpoint");
+                    .help("check: systemctl status " + unit + "; without systemd, set etcd_endpoint");
         } else if (reply.status() == 8) {
             throw Failure.of(Failure.Kind.FAILED, "the member cannot be found")
                     .reason(MemberReason.PROCESS_NOT_FOUND)
                     .why("the unit " + unit + " is active, but has no main process")
                     .help("set etcd_unit to the unit that runs etcd itself, or set etcd_endpoint");
         } else if (!reply.ok() || reply.err().contains("ermission denied")) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "the configuration of etcd on " + host.name() + " cannot be read")
+            throw Failure.of(Failure.Kind.REFUSED, "the configuration of etcd on " + host.name() + " cannot be read")
                     .reason(MemberReason.NO_PERMISSION)
                     .why(reply.err().strip())
                     .help("run the task with `become: true`, or set etcd_endpoint");
@@ -148,16 +131,15 @@ record RunningMemberOptions(
         int environment = lines.indexOf("env");
         int arguments = environment + lines.subList(environment, lines.size()).indexOf("args");
         String folder = lines.get(1);
-        Map<String, String> options =
-                ProcessOptionsReader.of(
-                        lines.subList(arguments + 1, lines.size()),
-                        lines.subList(environment + 1, arguments));
+        Map<String, String> options = ProcessOptionsReader.of(
+                lines.subList(arguments + 1, lines.size()), lines.subList(environment + 1, arguments));
         String file = options.get("config-file");
         if (file != null && !file.isEmpty()) {
             options = fromFile(host, folder, file);
         }
-        List<ListeningSocket> listening =
-                lines.subList(2, environment).stream().map(ListeningSocket::parse).toList();
+        List<ListeningSocket> listening = lines.subList(2, environment).stream()
+                .map(ListeningSocket::parse)
+                .toList();
         return new RunningMemberOptions(lines.getFirst(), options, folder, listening);
     }
 
@@ -166,7 +148,8 @@ record RunningMemberOptions(
         String statusHelp = "check: systemctl status " + unit + StartLimitHelp.help(unit, journal);
         return Failure.of(Failure.Kind.FAILED, "etcd is not running on " + host)
                 .reason(MemberReason.NOT_RUNNING)
-                .why("the unit " + unit + " has no process" + reason.map(r -> ": " + r).orElse(""))
+                .why("the unit " + unit + " has no process"
+                        + reason.map(r -> ": " + r).orElse(""))
                 .help(
                         reason.isEmpty()
                                 ? statusHelp + "; set etcd_unit if the unit has another name"
@@ -176,26 +159,19 @@ record RunningMemberOptions(
     private static Map<String, String> fromFile(HostAccess host, String folder, String file)
             throws Failure, InterruptedException {
         String path = file.startsWith("/") ? file : folder + "/" + file;
-        byte[] bytes =
-                host.read(path, MAX_FILE_SIZE)
-                        .orElseThrow(() ->
-                                Failure.of(
-                                                Failure.Kind.FAILED,
-                                                "the configuration of etcd on "
-                                                        + host.name()
-                                                        + " cannot be read")
-                                        .why(path + " does not exist")
-                                        .help("set etcd_endpoint"));
+        byte[] bytes = host.read(path, MAX_FILE_SIZE)
+                .orElseThrow(() -> Failure.of(
+                                Failure.Kind.FAILED, "the configuration of etcd on " + host.name() + " cannot be read")
+                        .why(path + " does not exist")
+                        .help("set etcd_endpoint"));
         Map<String, String> options = new HashMap<>();
         try {
             Object tree =
-                    new Yaml(new SafeConstructor(new LoaderOptions()))
-                            .load(new String(bytes, StandardCharsets.UTF_8));
+                    new Yaml(new SafeConstructor(new LoaderOptions())).load(new String(bytes, StandardCharsets.UTF_8));
             if (tree instanceof Map<?, ?> map) {
                 map.forEach((key, value) -> {
                     // Skip other mappings, which may only hold YAML anchors.
-                    if (value instanceof Map<?, ?> inner
-                            && String.valueOf(key).endsWith("transport-security")) {
+                    if (value instanceof Map<?, ?> inner && String.valueOf(key).endsWith("transport-security")) {
                         String prefix = "peer-transport-security".equals(key) ? "peer-" : "";
                         inner.forEach((k, v) -> options.put(prefix + k, written(v)));
                     } else {
@@ -204,8 +180,7 @@ record RunningMemberOptions(
                 });
             }
         } catch (YAMLException e) {
-            throw Failure.of(
-                            Failure.Kind.FAILED, path + " on " + host.name() + " is not valid YAML")
+            throw Failure.of(Failure.Kind.FAILED, path + " on " + host.name() + " is not valid YAML")
                     .why(String.valueOf(e.getMessage()))
                     .help("set etcd_endpoint");
         }
@@ -250,7 +225,6 @@ record RunningMemberOptions(
 
     /** Returns the data directory, which defaults to {@code NAME.etcd}. */
     String dataDir() {
-        return absolute(
-                option("data-dir").orElseGet(() -> option("name").orElse("default") + ".etcd"));
+        return absolute(option("data-dir").orElseGet(() -> option("name").orElse("default") + ".etcd"));
     }
 }

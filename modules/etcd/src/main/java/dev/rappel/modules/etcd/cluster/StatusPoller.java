@@ -30,8 +30,7 @@ public final class StatusPoller implements AutoCloseable {
     }
 
     /** Connects to all members, skipping those that are unreachable. */
-    public static StatusPoller of(
-            HostAccess host, MemberAccessByHost connections, Predicate<MemberStatus> wanted)
+    public static StatusPoller of(HostAccess host, MemberAccessByHost connections, Predicate<MemberStatus> wanted)
             throws InterruptedException {
         StatusPoller poller = new StatusPoller(host, wanted);
         for (HostAccess member : host.partitionHosts()) {

@@ -49,11 +49,8 @@ final class ConfigFileRewriter {
         this.outcomes = List.copyOf(outcomes);
         this.added = added;
         dropIn = "/etc/systemd/system/" + config.source().unit() + ".d/" + DROP_IN;
-        boolean hidden =
-                outcomes.stream()
-                        .anyMatch(o ->
-                                o.changed()
-                                        && o.setting().location() instanceof SettingLocation.Running);
+        boolean hidden = outcomes.stream()
+                .anyMatch(o -> o.changed() && o.setting().location() instanceof SettingLocation.Running);
         for (ConfigTranslator.Outcome outcome : outcomes) {
             if (outcome.changed()) {
                 change(outcome);
@@ -66,9 +63,7 @@ final class ConfigFileRewriter {
         if (config.configFile().isPresent()) {
             added.forEach(this::addToMapping);
         } else {
-            config.source()
-                    .manifest()
-                    .ifPresentOrElse(manifest -> edit(manifest.add(added)), this::addToUnit);
+            config.source().manifest().ifPresentOrElse(manifest -> edit(manifest.add(added)), this::addToUnit);
         }
     }
 
@@ -77,21 +72,17 @@ final class ConfigFileRewriter {
         sibling(given.key())
                 .ifPresentOrElse(
                         other -> edit(List.of(other.before(line(given)))),
-                        () ->
-                                keys().filter(key -> given.key().startsWith(key.key() + "."))
-                                        .forEach(key -> edit(key.rewrite(List.of()))));
+                        () -> keys().filter(key -> given.key().startsWith(key.key() + "."))
+                                .forEach(key -> edit(key.rewrite(List.of()))));
     }
 
     /** Adds the new options to the drop-in, and unsets the variables that would override them. */
     private void addToUnit() {
         unset();
-        added.forEach(given ->
-                lines.add(
-                        "Environment="
-                                + UnitWordSplitter.literal(
-                                        ReplacementOption.variable(given.name())
-                                                + "="
-                                                + given.value().orElse(""))));
+        added.forEach(given -> lines.add("Environment="
+                + UnitWordSplitter.literal(ReplacementOption.variable(given.name())
+                        + "="
+                        + given.value().orElse(""))));
     }
 
     Optional<Refusal> refusal() {
@@ -99,18 +90,15 @@ final class ConfigFileRewriter {
     }
 
     private void change(ConfigTranslator.Outcome outcome) {
-        List<TextEdit> all =
-                switch (outcome.setting().location()) {
-                    case SettingLocation.Flag flag -> flag.rewrite(outcome.replacements());
-                    case SettingLocation.UnitVariable variable ->
-                            variable.rewrite(outcome.replacements());
-                    case SettingLocation.FileVariable variable ->
-                            variable.rewrite(outcome.replacements());
-                    case SettingLocation.FileKey key -> key.rewrite(outcome.replacements());
-                    case SettingLocation.ManifestFlag flag ->
-                            flag.rewrite(outcome.setting().value(), outcome.replacements());
-                    case SettingLocation.Running _ -> List.of();
-                };
+        List<TextEdit> all = switch (outcome.setting().location()) {
+            case SettingLocation.Flag flag -> flag.rewrite(outcome.replacements());
+            case SettingLocation.UnitVariable variable -> variable.rewrite(outcome.replacements());
+            case SettingLocation.FileVariable variable -> variable.rewrite(outcome.replacements());
+            case SettingLocation.FileKey key -> key.rewrite(outcome.replacements());
+            case SettingLocation.ManifestFlag flag ->
+                flag.rewrite(outcome.setting().value(), outcome.replacements());
+            case SettingLocation.Running _ -> List.of();
+        };
         edit(all);
     }
 
@@ -122,20 +110,14 @@ final class ConfigFileRewriter {
     private void bypassWrapper() {
         Optional<ConfigSources.Running> process = config.source().process();
         if (!config.wrapper() || process.isEmpty()) {
-            refusal =
-                    Optional.of(
-                            new Refusal(
-                                    "the command line",
-                                    config.source().unit(),
-                                    "its flags come from a variable whose value cannot be edited safely",
-                                    "put its flags into ExecStart, or into a variable without"
-                                            + " escaped quotes, and try again"));
+            refusal = Optional.of(new Refusal(
+                    "the command line",
+                    config.source().unit(),
+                    "its flags come from a variable whose value cannot be edited safely",
+                    "put its flags into ExecStart, or into a variable without" + " escaped quotes, and try again"));
             return;
         }
-        heading =
-                "# Starts etcd itself, without "
-                        + currentWrapper()
-                        + ", since etcd changed its version (rappel).\n";
+        heading = "# Starts etcd itself, without " + currentWrapper() + ", since etcd changed its version (rappel).\n";
         lines.add("ExecStart=");
         List<String> words = new ArrayList<>();
         words.add(UnitWordSplitter.literal(process.get().command().getFirst()));
@@ -154,13 +136,12 @@ final class ConfigFileRewriter {
      * given both ways.
      */
     private void unsetShadowed() {
-        Set<String> given = UnitEnvironment.of(config.source(), units()).values().keySet();
+        Set<String> given =
+                UnitEnvironment.of(config.source(), units()).values().keySet();
         outcomes.stream()
                 .filter(o -> o.setting().location() instanceof SettingLocation.Running)
-                .flatMap(o ->
-                        Stream.concat(
-                                Stream.of(o.setting().name()),
-                                o.replacements().stream().map(ReplacementOption::name)))
+                .flatMap(o -> Stream.concat(
+                        Stream.of(o.setting().name()), o.replacements().stream().map(ReplacementOption::name)))
                 .map(ReplacementOption::variable)
                 .filter(given::contains)
                 .distinct()
@@ -211,8 +192,7 @@ final class ConfigFileRewriter {
             }
             edits.remove(file.path());
             ParsedUnitFile old = ParsedUnitFile.of(file.path(), file.text());
-            ParsedUnitFile now =
-                    ParsedUnitFile.of(file.path(), TextEdit.apply(file.text(), fileEdits));
+            ParsedUnitFile now = ParsedUnitFile.of(file.path(), TextEdit.apply(file.text(), fileEdits));
             String before = execs(old);
             String after = execs(now);
             if (!before.equals(after)) {
@@ -221,8 +201,7 @@ final class ConfigFileRewriter {
             }
             now.variables().stream()
                     .filter(variable -> !old.variables().contains(variable))
-                    .forEach(variable ->
-                            lines.add("Environment=" + UnitWordSplitter.quoted(variable)));
+                    .forEach(variable -> lines.add("Environment=" + UnitWordSplitter.quoted(variable)));
         }
     }
 
@@ -262,8 +241,7 @@ final class ConfigFileRewriter {
         for (ReplacementOption given : added) {
             int dot = given.key().indexOf('.');
             if (sibling(given.key()).isEmpty()) {
-                sections.computeIfAbsent(
-                                given.key().substring(0, Math.max(0, dot)), _ -> new ArrayList<>())
+                sections.computeIfAbsent(given.key().substring(0, Math.max(0, dot)), _ -> new ArrayList<>())
                         .add(line(given));
             }
         }
@@ -311,11 +289,7 @@ final class ConfigFileRewriter {
         String addition = String.join("\n", lines) + "\n";
         Optional<String> existing = config.text(dropIn);
         if (existing.isPresent()) {
-            addTo(
-                    files,
-                    dropIn,
-                    existing.get(),
-                    heading.equals(HEADING) ? addition : heading + addition);
+            addTo(files, dropIn, existing.get(), heading.equals(HEADING) ? addition : heading + addition);
         } else {
             files.add(new FileChange(dropIn, "", heading + "[Service]\n" + addition));
         }
@@ -347,13 +321,12 @@ final class ConfigFileRewriter {
         for (ConfigTranslator.Outcome outcome : outcomes) {
             ConfigSetting.Form form = outcome.setting().form();
             // etcd ignores an empty or unknown variable, but would reject the equivalent flag.
-            boolean counts =
-                    form == ConfigSetting.Form.FLAG
-                            || (!file
-                                    && form == ConfigSetting.Form.VARIABLE
-                                    && !outcome.setting().value().isEmpty()
-                                    && (outcome.changed()
-                                            || after.knowsFlag(outcome.setting().name())));
+            boolean counts = form == ConfigSetting.Form.FLAG
+                    || (!file
+                            && form == ConfigSetting.Form.VARIABLE
+                            && !outcome.setting().value().isEmpty()
+                            && (outcome.changed()
+                                    || after.knowsFlag(outcome.setting().name())));
             if (counts && !outcome.setting().name().equals("version")) {
                 flagsOf(outcome).stream()
                         .filter(f -> !SpecifierExpansion.hasUnexpanded(f))

@@ -40,8 +40,7 @@ public record ConfigSources(
      * @param workingDirectory the working directory
      * @param owner the UID and GID, such as {@code 0:0}
      */
-    public record Running(
-            List<String> command, List<String> environment, String workingDirectory, String owner) {
+    public record Running(List<String> command, List<String> environment, String workingDirectory, String owner) {
         public Running {
             command = List.copyOf(command);
             environment = List.copyOf(environment);

@@ -11,10 +11,7 @@ import java.util.List;
  * @param flags the resulting options as flags, for the new binary to validate
  */
 public record ConfigTranslation(
-        List<Rewrite> rewrites,
-        List<Refusal> refusals,
-        List<FileChange> files,
-        List<String> flags) {
+        List<Rewrite> rewrites, List<Refusal> refusals, List<FileChange> files, List<String> flags) {
     /**
      * A change to one option.
      *
@@ -29,9 +26,7 @@ public record ConfigTranslation(
             if (from.isEmpty()) {
                 return "+ " + to + " (" + why + ")";
             }
-            return to.isEmpty()
-                    ? "- " + from + " (" + why + ")"
-                    : from + " → " + to + " (" + why + ")";
+            return to.isEmpty() ? "- " + from + " (" + why + ")" : from + " → " + to + " (" + why + ")";
         }
     }
 

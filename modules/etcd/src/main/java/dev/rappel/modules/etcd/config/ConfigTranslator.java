@@ -52,13 +52,12 @@ public final class ConfigTranslator {
      *
      * @throws IllegalArgumentException if {@link #supports} returns false
      */
-    public static ConfigTranslation translate(
-            MemberConfig config, MinorVersion from, MinorVersion to) {
+    public static ConfigTranslation translate(MemberConfig config, MinorVersion from, MinorVersion to) {
         if (from.equals(to)) {
-            List<Outcome> kept =
-                    config.settings().stream().map(s -> new Outcome(s, false, List.of())).toList();
-            ConfigFileRewriter rewriter =
-                    new ConfigFileRewriter(config, kept, List.of(), KnownOptions.of(to));
+            List<Outcome> kept = config.settings().stream()
+                    .map(s -> new Outcome(s, false, List.of()))
+                    .toList();
+            ConfigFileRewriter rewriter = new ConfigFileRewriter(config, kept, List.of(), KnownOptions.of(to));
             return new ConfigTranslation(List.of(), List.of(), List.of(), rewriter.flags());
         }
         if (!supports(from, to)) {
@@ -69,13 +68,8 @@ public final class ConfigTranslator {
 
     private ConfigTranslation translate() {
         config.parseError()
-                .ifPresent(why ->
-                        refusals.add(
-                                new Refusal(
-                                        "the configuration",
-                                        config.source().unit(),
-                                        why,
-                                        "fix that and try again")));
+                .ifPresent(why -> refusals.add(
+                        new Refusal("the configuration", config.source().unit(), why, "fix that and try again")));
         for (ConfigSetting setting : config.settings()) {
             if (setting.name().equals("feature-gates")) {
                 outcomes.add(gates(setting));
@@ -90,10 +84,7 @@ public final class ConfigTranslator {
         }
         rewriter.refusal().ifPresent(refusals::add);
         return new ConfigTranslation(
-                rewrites,
-                refusals,
-                refusals.isEmpty() ? rewriter.files() : List.of(),
-                rewriter.flags());
+                rewrites, refusals, refusals.isEmpty() ? rewriter.files() : List.of(), rewriter.flags());
     }
 
     private Outcome option(ConfigSetting setting) {
@@ -101,8 +92,7 @@ public final class ConfigTranslator {
         if (rule.isEmpty()) {
             return withoutRule(setting);
         }
-        boolean dormant =
-                setting.form() == ConfigSetting.Form.VARIABLE && !before.knowsFlag(setting.name());
+        boolean dormant = setting.form() == ConfigSetting.Form.VARIABLE && !before.knowsFlag(setting.name());
         if (dormant) {
             // The current version ignores this variable; applying the rule would activate it.
             return keep(setting);
@@ -115,33 +105,29 @@ public final class ConfigTranslator {
             case DROP -> drop(setting, why);
             case RENAME -> rename(setting, rule.get());
             case VALUE ->
-                    rule.get().to().isEmpty()
-                            ? drop(setting, why)
-                            : change(
-                                    setting,
-                                    List.of(
-                                            given(
-                                                    rule.get().toName(),
-                                                    Optional.of(rule.get().toValue()))),
-                                    why);
+                rule.get().to().isEmpty()
+                        ? drop(setting, why)
+                        : change(
+                                setting,
+                                List.of(given(
+                                        rule.get().toName(),
+                                        Optional.of(rule.get().toValue()))),
+                                why);
             case GATE -> {
                 newGates.put(rule.get().to(), setting.value());
-                rewrites.add(
-                        new Rewrite(
-                                setting.location().path(),
-                                setting.written(),
-                                "feature-gates=" + rule.get().to() + "=" + setting.value(),
-                                why));
+                rewrites.add(new Rewrite(
+                        setting.location().path(),
+                        setting.written(),
+                        "feature-gates=" + rule.get().to() + "=" + setting.value(),
+                        why));
                 yield new Outcome(setting, true, List.of());
             }
             case REFUSE ->
-                    before.isDefault(setting.name(), setting.value())
-                            ? drop(setting, why)
-                            : refuse(setting, why);
+                before.isDefault(setting.name(), setting.value()) ? drop(setting, why) : refuse(setting, why);
             case SAME ->
-                    config.value(rule.get().to()).filter(setting.value()::equals).isPresent()
-                            ? drop(setting, "it is the same as " + rule.get().to())
-                            : refuse(setting, why);
+                config.value(rule.get().to()).filter(setting.value()::equals).isPresent()
+                        ? drop(setting, "it is the same as " + rule.get().to())
+                        : refuse(setting, why);
             case ONE -> setting.value().contains(",") ? refuse(setting, why) : singleItem(setting);
             default -> keep(setting);
         };
@@ -170,8 +156,7 @@ public final class ConfigTranslator {
         if (setting.form() == ConfigSetting.Form.KEY && after.keyOf(rule.to()).isEmpty()) {
             return before.isDefault(setting.name(), setting.value())
                     ? drop(setting, rule.why())
-                    : refuse(
-                            setting, "the configuration file of etcd " + to + " has no key for it");
+                    : refuse(setting, "the configuration file of etcd " + to + " has no key for it");
         }
         return change(setting, List.of(given(rule.to(), Optional.empty())), rule.why());
     }
@@ -205,12 +190,11 @@ public final class ConfigTranslator {
         return TranslationRules.has(to, from)
                 && TranslationRules.of(to, from)
                         .option(setting.name(), setting.value())
-                        .filter(r ->
-                                r.op() == TranslationRules.Op.GATE
-                                        ? config.value("feature-gates")
-                                                .filter(gates -> gates.contains(r.to()))
-                                                .isPresent()
-                                        : config.value(r.to()).isPresent())
+                        .filter(r -> r.op() == TranslationRules.Op.GATE
+                                ? config.value("feature-gates")
+                                        .filter(gates -> gates.contains(r.to()))
+                                        .isPresent()
+                                : config.value(r.to()).isPresent())
                         .isPresent();
     }
 
@@ -237,22 +221,24 @@ public final class ConfigTranslator {
                     if (on) {
                         refuse(setting, rule.get().why());
                     } else {
-                        rewrites.add(
-                                new Rewrite(setting.location().path(), written, "", rule.get().why()));
+                        rewrites.add(new Rewrite(
+                                setting.location().path(),
+                                written,
+                                "",
+                                rule.get().why()));
                     }
                 }
                 case UNGATE -> {
                     instead.add(given(rule.get().to(), Optional.of(gate.getValue())));
-                    rewrites.add(
-                            new Rewrite(
-                                    setting.location().path(),
-                                    written,
-                                    rule.get().to() + "=" + gate.getValue(),
-                                    rule.get().why()));
+                    rewrites.add(new Rewrite(
+                            setting.location().path(),
+                            written,
+                            rule.get().to() + "=" + gate.getValue(),
+                            rule.get().why()));
                 }
                 default ->
-                        rewrites.add(
-                                new Rewrite(setting.location().path(), written, "", rule.get().why()));
+                    rewrites.add(new Rewrite(
+                            setting.location().path(), written, "", rule.get().why()));
             }
         }
         if (!changed) {
@@ -267,12 +253,11 @@ public final class ConfigTranslator {
     /** Expands umbrella gates into individual ones. An explicitly set gate takes precedence. */
     private Map<String, String> expandGates(Map<String, String> explicit) {
         Map<String, String> all = new LinkedHashMap<>(explicit);
-        explicit.forEach((gate, value) ->
-                rules.gate(gate)
-                        .filter(r -> r.op() == TranslationRules.Op.ALL_GATES)
-                        .map(r -> List.of(r.to().split(",")))
-                        .orElse(List.of())
-                        .forEach(each -> all.putIfAbsent(each, value)));
+        explicit.forEach((gate, value) -> rules.gate(gate)
+                .filter(r -> r.op() == TranslationRules.Op.ALL_GATES)
+                .map(r -> List.of(r.to().split(",")))
+                .orElse(List.of())
+                .forEach(each -> all.putIfAbsent(each, value)));
         return all;
     }
 
@@ -305,10 +290,7 @@ public final class ConfigTranslator {
                 new Outcome(
                         old.setting(),
                         true,
-                        List.of(
-                                given(
-                                        "feature-gates",
-                                        Optional.of(FeatureGatesFormat.write(all))))));
+                        List.of(given("feature-gates", Optional.of(FeatureGatesFormat.write(all))))));
     }
 
     /** The options that must be set because their default changes. */
@@ -316,12 +298,11 @@ public final class ConfigTranslator {
         List<ReplacementOption> pins = new ArrayList<>();
         boolean file = config.configFile().isPresent();
         for (TranslationRules.Rule rule : rules.all()) {
-            boolean wanted =
-                    switch (rule.op()) {
-                        case PIN, STAY -> true;
-                        case PIN_FILE -> file && (rule.from().isEmpty() || isSet(rule.from()));
-                        default -> false;
-                    };
+            boolean wanted = switch (rule.op()) {
+                case PIN, STAY -> true;
+                case PIN_FILE -> file && (rule.from().isEmpty() || isSet(rule.from()));
+                default -> false;
+            };
             if (!wanted || isSet(rule.toName())) {
                 continue;
             }
@@ -340,10 +321,9 @@ public final class ConfigTranslator {
         boolean file = config.configFile().isPresent();
         return outcomes.stream()
                 .filter(o -> !file || o.setting().form() == ConfigSetting.Form.KEY)
-                .anyMatch(o ->
-                        o.changed()
-                                ? o.replacements().stream().anyMatch(g -> g.name().equals(name))
-                                : o.setting().name().equals(name));
+                .anyMatch(o -> o.changed()
+                        ? o.replacements().stream().anyMatch(g -> g.name().equals(name))
+                        : o.setting().name().equals(name));
     }
 
     private ReplacementOption given(String name, Optional<String> value) {
@@ -359,26 +339,24 @@ public final class ConfigTranslator {
     }
 
     private Outcome change(ConfigSetting setting, List<ReplacementOption> instead, String why) {
-        String to =
-                instead.isEmpty()
-                        ? ""
-                        : new ConfigSetting(
-                                        instead.getFirst().name(),
-                                        instead.getFirst().value().orElse(setting.value()),
-                                        setting.form(),
-                                        setting.location())
-                                .written();
+        String to = instead.isEmpty()
+                ? ""
+                : new ConfigSetting(
+                                instead.getFirst().name(),
+                                instead.getFirst().value().orElse(setting.value()),
+                                setting.form(),
+                                setting.location())
+                        .written();
         rewrites.add(new Rewrite(setting.location().path(), setting.written(), to, why));
         return new Outcome(setting, true, instead);
     }
 
     private Outcome refuse(ConfigSetting setting, String why) {
-        refusals.add(
-                new Refusal(
-                        setting.written(),
-                        Objects.requireNonNull(setting.location()).at(),
-                        why,
-                        "change or remove it manually on all members, restart them, and try again"));
+        refusals.add(new Refusal(
+                setting.written(),
+                Objects.requireNonNull(setting.location()).at(),
+                why,
+                "change or remove it manually on all members, restart them, and try again"));
         return keep(setting);
     }
 }

@@ -14,7 +14,9 @@ final class FeatureGatesFormat {
             String gate = each.strip();
             int equals = gate.indexOf('=');
             if (equals > 0) {
-                gates.put(gate.substring(0, equals).strip(), gate.substring(equals + 1).strip());
+                gates.put(
+                        gate.substring(0, equals).strip(),
+                        gate.substring(equals + 1).strip());
             } else if (!gate.isEmpty()) {
                 gates.put(gate, "true");
             }

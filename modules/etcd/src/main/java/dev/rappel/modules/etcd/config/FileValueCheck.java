@@ -46,8 +46,7 @@ public final class FileValueCheck {
      *
      * @param written the raw text in the file, including what follows the value
      */
-    private static Optional<String> expectedType(
-            ReplacementOption option, String written, String value) {
+    private static Optional<String> expectedType(ReplacementOption option, String written, String value) {
         if (written.matches("(?s)(~|(?i:null))?\\s*(#.*)?|[&*!|>{].*")) {
             return Optional.empty();
         }
@@ -55,14 +54,13 @@ public final class FileValueCheck {
         boolean plain = !list && !written.matches("(?s)[\"'].*");
         boolean number = plain && NUMBER.matcher(value).matches();
         boolean bool = plain && BOOLEAN.matcher(value).matches();
-        String expected =
-                switch (option.kind()) {
-                    case NUMBER -> number ? "" : "a number, without quotes";
-                    case NANOSECONDS -> number ? "" : "nanoseconds: a number, without quotes";
-                    case TRUTH -> bool ? "" : "true or false, without quotes";
-                    case LIST -> list ? "" : "a list, in brackets";
-                    case TEXT -> list ? "a string" : number || bool ? "quotes around it" : "";
-                };
+        String expected = switch (option.kind()) {
+            case NUMBER -> number ? "" : "a number, without quotes";
+            case NANOSECONDS -> number ? "" : "nanoseconds: a number, without quotes";
+            case TRUTH -> bool ? "" : "true or false, without quotes";
+            case LIST -> list ? "" : "a list, in brackets";
+            case TEXT -> list ? "a string" : number || bool ? "quotes around it" : "";
+        };
         return Optional.of(expected).filter(w -> !w.isEmpty());
     }
 }

@@ -10,14 +10,11 @@ final class FlagParser {
 
     /** Whether the argument is a flag that takes the next argument as its value. */
     static boolean wantsValue(String word) {
-        return word.startsWith("-")
-                && !word.contains("=")
-                && !KnownOptions.isBool(word.replaceFirst("^--?", ""));
+        return word.startsWith("-") && !word.contains("=") && !KnownOptions.isBool(word.replaceFirst("^--?", ""));
     }
 
     /** Parses the flags among arguments read from a file, recording their positions. */
-    static List<ConfigSetting> read(
-            String path, String text, List<UnitWord> words, boolean literal) {
+    static List<ConfigSetting> read(String path, String text, List<UnitWord> words, boolean literal) {
         List<ConfigSetting> found = new ArrayList<>();
         for (int i = 0; i < words.size(); i++) {
             UnitWord word = words.get(i);
@@ -40,20 +37,18 @@ final class FlagParser {
             } else {
                 UnitWord next = words.get(++i);
                 // The braced form also expands inside an argument.
-                Optional<String> variable =
-                        literal
-                                ? Optional.empty()
-                                : SpecifierExpansion.variable(next).map(v -> "${" + v + "}");
+                Optional<String> variable = literal
+                        ? Optional.empty()
+                        : SpecifierExpansion.variable(next).map(v -> "${" + v + "}");
                 given = variable.orElse(next.value());
                 raw = variable.orElseGet(() -> text.substring(next.start(), next.end()));
                 end = next.end();
             }
-            found.add(
-                    new ConfigSetting(
-                            name,
-                            given,
-                            ConfigSetting.Form.FLAG,
-                            new SettingLocation.Flag(path, text, word.start(), end, raw, literal)));
+            found.add(new ConfigSetting(
+                    name,
+                    given,
+                    ConfigSetting.Form.FLAG,
+                    new SettingLocation.Flag(path, text, word.start(), end, raw, literal)));
         }
         return found;
     }
@@ -77,17 +72,11 @@ final class FlagParser {
             String flag = value.replaceFirst("^--?", "");
             int equals = flag.indexOf('=');
             String name = equals < 0 ? flag : flag.substring(0, equals);
-            Optional<String> next =
-                    equals < 0 && !KnownOptions.isBool(name) && i + 1 < arguments.size()
-                            ? Optional.of(arguments.get(++i))
-                            : Optional.empty();
+            Optional<String> next = equals < 0 && !KnownOptions.isBool(name) && i + 1 < arguments.size()
+                    ? Optional.of(arguments.get(++i))
+                    : Optional.empty();
             String given = equals >= 0 ? flag.substring(equals + 1) : next.orElse("true");
-            found.add(
-                    new ConfigSetting(
-                            name,
-                            given,
-                            ConfigSetting.Form.FLAG,
-                            new SettingLocation.Running(path)));
+            found.add(new ConfigSetting(name, given, ConfigSetting.Form.FLAG, new SettingLocation.Running(path)));
         }
         return found;
     }

@@ -16,19 +16,14 @@ import java.util.stream.Stream;
  * @param keys the top-level keys of the configuration file
  * @param flagOfKey the flag for each nested or differently spelled key
  */
-record KnownOptions(
-        MinorVersion minor,
-        Map<String, Option> flags,
-        Set<String> keys,
-        Map<String, String> flagOfKey) {
+record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> keys, Map<String, String> flagOfKey) {
 
     record Option(String defaultValue, String type) {}
 
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     /** Caches the loaded tables; the value is empty for a version without one. */
-    private static final Map<MinorVersion, Optional<KnownOptions>> CACHE =
-            new ConcurrentHashMap<>();
+    private static final Map<MinorVersion, Optional<KnownOptions>> CACHE = new ConcurrentHashMap<>();
 
     static boolean isKnown(MinorVersion minor) {
         return find(minor).isPresent();
@@ -61,9 +56,7 @@ record KnownOptions(
                 }
             }
         }
-        return Optional.of(
-                new KnownOptions(
-                        minor, Map.copyOf(flags), Set.copyOf(keys), Map.copyOf(flagOfKey)));
+        return Optional.of(new KnownOptions(minor, Map.copyOf(flags), Set.copyOf(keys), Map.copyOf(flagOfKey)));
     }
 
     /**
@@ -88,10 +81,9 @@ record KnownOptions(
 
     /** Whether setting this value is equivalent to leaving the option unset. */
     boolean isDefault(String name, String value) {
-        String byDefault = Optional.ofNullable(flags.get(name)).map(Option::defaultValue).orElse("");
-        return value.isEmpty()
-                || value.equals(byDefault)
-                || (byDefault.isEmpty() && value.equals("false"));
+        String byDefault =
+                Optional.ofNullable(flags.get(name)).map(Option::defaultValue).orElse("");
+        return value.isEmpty() || value.equals(byDefault) || (byDefault.isEmpty() && value.equals("false"));
     }
 
     /** Returns the flag that corresponds to a configuration file key. */

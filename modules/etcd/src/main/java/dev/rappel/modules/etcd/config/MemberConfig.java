@@ -84,10 +84,9 @@ public record MemberConfig(
         Reading(ConfigSources source, KnownOptions options) {
             this.source = source;
             this.options = options;
-            units =
-                    source.unitFiles().stream()
-                            .map(f -> ParsedUnitFile.of(f.path(), f.text()))
-                            .toList();
+            units = source.unitFiles().stream()
+                    .map(f -> ParsedUnitFile.of(f.path(), f.text()))
+                    .toList();
             environment = UnitEnvironment.of(source, units);
         }
 
@@ -103,21 +102,14 @@ public record MemberConfig(
             Optional<Exec> exec = exec();
             if (exec.isEmpty()) {
                 return new MemberConfig(
-                        source,
-                        List.of(),
-                        "",
-                        false,
-                        Optional.empty(),
-                        Optional.of("the unit has no ExecStart"));
+                        source, List.of(), "", false, Optional.empty(), Optional.of("the unit has no ExecStart"));
             }
             List<UnitWord> words = exec.get().unit().words(exec.get().directive());
-            String program =
-                    words.isEmpty() ? "" : words.getFirst().value().replaceFirst("^[-@:+!|]+", "");
+            String program = words.isEmpty() ? "" : words.getFirst().value().replaceFirst("^[-@:+!|]+", "");
             String base = program.substring(program.lastIndexOf('/') + 1);
-            boolean wrapper =
-                    !base.matches("etcd(-?v?[0-9.]+)?")
-                            || source.isScript(program)
-                            || words.getFirst().value().startsWith("@");
+            boolean wrapper = !base.matches("etcd(-?v?[0-9.]+)?")
+                    || source.isScript(program)
+                    || words.getFirst().value().startsWith("@");
             List<ConfigSetting> flags = new ArrayList<>();
             Optional<String> trouble = Optional.empty();
             if (!wrapper) {
@@ -127,11 +119,9 @@ public record MemberConfig(
                 flags.addAll(FlagParser.read(source.process().get().command(), path));
                 flags.addAll(exported(source.process().get(), flags, path));
             } else {
-                trouble =
-                        Optional.of(
-                                "the unit starts "
-                                        + program
-                                        + ", so the member's flags can only be read while it is running: start it");
+                trouble = Optional.of("the unit starts "
+                        + program
+                        + ", so the member's flags can only be read while it is running: start it");
             }
             return withFile(program, wrapper, flags, trouble);
         }
@@ -140,8 +130,7 @@ public record MemberConfig(
          * Returns the options that the wrapper, not the unit, exported to the process. They are
          * treated as flags, which take precedence over variables.
          */
-        private List<ConfigSetting> exported(
-                ConfigSources.Running process, List<ConfigSetting> flags, String path) {
+        private List<ConfigSetting> exported(ConfigSources.Running process, List<ConfigSetting> flags, String path) {
             Map<String, String> unitVariables = environment.values();
             List<ConfigSetting> found = new ArrayList<>();
             for (String variable : process.environment()) {
@@ -152,40 +141,27 @@ public record MemberConfig(
                         .filter(options::knowsFlag)
                         .filter(_ -> !value.equals(unitVariables.get(name)))
                         .filter(flag -> flags.stream().noneMatch(f -> f.name().equals(flag)))
-                        .ifPresent(flag ->
-                                found.add(
-                                        new ConfigSetting(
-                                                flag,
-                                                value,
-                                                ConfigSetting.Form.FLAG,
-                                                new SettingLocation.Running(path))));
+                        .ifPresent(flag -> found.add(new ConfigSetting(
+                                flag, value, ConfigSetting.Form.FLAG, new SettingLocation.Running(path))));
             }
             return found;
         }
 
         private MemberConfig withFile(
-                String program,
-                boolean wrapper,
-                List<ConfigSetting> flags,
-                Optional<String> trouble) {
-            Optional<String> file =
-                    flags.stream()
-                            .filter(s -> s.name().equals("config-file"))
-                            .map(ConfigSetting::value)
-                            .findFirst()
-                            .or(() ->
-                                    environment
-                                            .last("ETCD_CONFIG_FILE")
-                                            .map(UnitEnvironment.Assigned::value))
-                            .filter(path -> !path.isEmpty())
-                            .map(path -> source.links().getOrDefault(path, path));
+                String program, boolean wrapper, List<ConfigSetting> flags, Optional<String> trouble) {
+            Optional<String> file = flags.stream()
+                    .filter(s -> s.name().equals("config-file"))
+                    .map(ConfigSetting::value)
+                    .findFirst()
+                    .or(() -> environment.last("ETCD_CONFIG_FILE").map(UnitEnvironment.Assigned::value))
+                    .filter(path -> !path.isEmpty())
+                    .map(path -> source.links().getOrDefault(path, path));
             List<ConfigSetting> all = new ArrayList<>(flags);
             if (file.isEmpty()) {
                 // An option that the wrapper sets replaces the unit's variable.
                 environment.options().stream()
-                        .filter(o ->
-                                !wrapper
-                                        || flags.stream().noneMatch(f -> f.name().equals(o.name())))
+                        .filter(o -> !wrapper
+                                || flags.stream().noneMatch(f -> f.name().equals(o.name())))
                         .forEach(all::add);
                 return new MemberConfig(source, all, program, wrapper, file, trouble);
             }
@@ -201,12 +177,11 @@ public record MemberConfig(
             }
             ParsedConfigFile yaml = ParsedConfigFile.of(file.get(), text);
             for (ParsedConfigFile.Entry entry : yaml.entries()) {
-                all.add(
-                        new ConfigSetting(
-                                options.flagOf(entry.key()),
-                                entry.value(),
-                                ConfigSetting.Form.KEY,
-                                new SettingLocation.FileKey(file.get(), entry.key(), entry)));
+                all.add(new ConfigSetting(
+                        options.flagOf(entry.key()),
+                        entry.value(),
+                        ConfigSetting.Form.KEY,
+                        new SettingLocation.FileKey(file.get(), entry.key(), entry)));
             }
             return new MemberConfig(
                     source,
@@ -223,10 +198,7 @@ public record MemberConfig(
             Optional<Exec> last = Optional.empty();
             for (ParsedUnitFile unit : units) {
                 for (ParsedUnitFile.Directive directive : unit.service("ExecStart")) {
-                    last =
-                            directive.isEmpty(unit.text())
-                                    ? Optional.empty()
-                                    : Optional.of(new Exec(unit, directive));
+                    last = directive.isEmpty(unit.text()) ? Optional.empty() : Optional.of(new Exec(unit, directive));
                 }
             }
             return last;
@@ -258,15 +230,12 @@ public record MemberConfig(
         private List<ConfigSetting> own(ParsedUnitFile unit, List<UnitWord> words) {
             Map<String, String> values = environment.values();
             return FlagParser.read(unit.path(), unit.text(), words, false).stream()
-                    .map(s ->
-                            new ConfigSetting(
-                                    s.name(),
-                                    SpecifierExpansion.variables(
-                                            SpecifierExpansion.specifiers(
-                                                    s.value(), source.specifiers()),
-                                            values),
-                                    s.form(),
-                                    s.location()))
+                    .map(s -> new ConfigSetting(
+                            s.name(),
+                            SpecifierExpansion.variables(
+                                    SpecifierExpansion.specifiers(s.value(), source.specifiers()), values),
+                            s.form(),
+                            s.location()))
                     .toList();
         }
 

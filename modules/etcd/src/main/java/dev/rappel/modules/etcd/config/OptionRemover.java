@@ -12,18 +12,12 @@ public final class OptionRemover {
     private OptionRemover() {}
 
     /** Removes every occurrence of the options that have a value and whose name matches. */
-    public static ConfigTranslation remove(
-            MemberConfig config, MinorVersion minor, Predicate<String> names) {
-        List<ConfigTranslator.Outcome> outcomes =
-                config.settings().stream()
-                        .map(setting ->
-                                new ConfigTranslator.Outcome(
-                                        setting,
-                                        names.test(setting.name()) && !setting.value().isEmpty(),
-                                        List.of()))
-                        .toList();
-        ConfigFileRewriter rewriter =
-                new ConfigFileRewriter(config, outcomes, List.of(), KnownOptions.of(minor));
+    public static ConfigTranslation remove(MemberConfig config, MinorVersion minor, Predicate<String> names) {
+        List<ConfigTranslator.Outcome> outcomes = config.settings().stream()
+                .map(setting -> new ConfigTranslator.Outcome(
+                        setting, names.test(setting.name()) && !setting.value().isEmpty(), List.of()))
+                .toList();
+        ConfigFileRewriter rewriter = new ConfigFileRewriter(config, outcomes, List.of(), KnownOptions.of(minor));
         return new ConfigTranslation(
                 List.of(),
                 rewriter.refusal().stream().toList(),

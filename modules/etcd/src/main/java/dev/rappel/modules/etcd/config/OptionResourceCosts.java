@@ -25,26 +25,20 @@ public final class OptionResourceCosts {
      *
      * @param other looks up the value of another option
      */
-    static Optional<String> of(
-            MinorVersion minor, String name, String value, UnaryOperator<String> other) {
+    static Optional<String> of(MinorVersion minor, String name, String value, UnaryOperator<String> other) {
         return switch (name) {
             case "snapshot-count" ->
-                    number(value)
-                            .map(count ->
-                                    minor.compareTo(TRIMS_MEMORY) < 0
-                                            ? "up to %d changes stay in memory"
-                                                    .formatted(count + CATCH_UP_ENTRIES)
-                                            : "a snapshot on disk every %d changes, no memory"
-                                                    .formatted(count));
+                number(value)
+                        .map(count -> minor.compareTo(TRIMS_MEMORY) < 0
+                                ? "up to %d changes stay in memory".formatted(count + CATCH_UP_ENTRIES)
+                                : "a snapshot on disk every %d changes, no memory".formatted(count));
             case "quota-backend-bytes" ->
-                    quota(value)
-                            .map(bytes ->
-                                    "the database may take %s on disk, and as much memory to be fast"
-                                            .formatted(QuantityText.size(bytes)))
-                            .or(() ->
-                                    value.startsWith("-")
-                                            ? Optional.of("the database may fill the disk")
-                                            : Optional.empty());
+                quota(value)
+                        .map(bytes -> "the database may take %s on disk, and as much memory to be fast"
+                                .formatted(QuantityText.size(bytes)))
+                        .or(() -> value.startsWith("-")
+                                ? Optional.of("the database may fill the disk")
+                                : Optional.empty());
             case "auto-compaction-retention" -> Optional.of(retention(value, other));
             default -> Optional.empty();
         };

@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** An etcd YAML configuration file, parsed into keys and their positions. */
-record ParsedConfigFile(
-        String path, String text, List<Entry> entries, Optional<String> unreadable) {
+record ParsedConfigFile(String path, String text, List<Entry> entries, Optional<String> unreadable) {
     /** Matches the spellings of YAML null. */
     private static final String YAML_NULL = "~|null|Null|NULL";
 
@@ -29,14 +28,7 @@ record ParsedConfigFile(
      * @param between the separator before the next entry in a flow mapping; empty in a block
      *     mapping
      */
-    record Entry(
-            String key,
-            String value,
-            String indent,
-            String rest,
-            int start,
-            int end,
-            Optional<String> between) {
+    record Entry(String key, String value, String indent, String rest, int start, int end, Optional<String> between) {
         /**
          * Returns the replacement for the text from {@code start} to {@code end}, containing the
          * given keys.
@@ -61,16 +53,13 @@ record ParsedConfigFile(
             return new ParsedConfigFile(path, text, List.of(), Optional.of(firstError(problems)));
         }
         if (!(node.get() instanceof YamlNode.Mapping mapping)) {
-            return new ParsedConfigFile(
-                    path, text, List.of(), Optional.of("it is not a YAML mapping"));
+            return new ParsedConfigFile(path, text, List.of(), Optional.of("it is not a YAML mapping"));
         }
         List<Entry> found = new ArrayList<>();
-        Optional<SourceSpan> unsupported =
-                isInBraces(mapping) ? Optional.of(mapping.span()) : read(mapping, "", found);
+        Optional<SourceSpan> unsupported = isInBraces(mapping) ? Optional.of(mapping.span()) : read(mapping, "", found);
         return unsupported.isEmpty()
                 ? new ParsedConfigFile(path, text, List.copyOf(found), Optional.empty())
-                : new ParsedConfigFile(
-                        path, text, List.of(), unsupported.map(ParsedConfigFile::onLines));
+                : new ParsedConfigFile(path, text, List.of(), unsupported.map(ParsedConfigFile::onLines));
     }
 
     /** Describes the first parse error, with its line number. */
@@ -84,7 +73,8 @@ record ParsedConfigFile(
     private static String onLines(SourceSpan unsupported) {
         return "line "
                 + unsupported.line()
-                + " has an unsupported layout: write each key on a line of its own, as `name: m1`, without braces around them";
+                + " has an unsupported layout: write each key on a line of its own, as `name: m1`, without braces"
+                + " around them";
     }
 
     private static boolean isInBraces(YamlNode.Mapping mapping) {
@@ -92,20 +82,17 @@ record ParsedConfigFile(
     }
 
     /** Collects the entries, and returns the first key that is not on a line of its own. */
-    private static Optional<SourceSpan> read(
-            YamlNode.Mapping mapping, String prefix, List<Entry> found) {
+    private static Optional<SourceSpan> read(YamlNode.Mapping mapping, String prefix, List<Entry> found) {
         for (int i = 0; i < mapping.entries().size(); i++) {
             YamlNode.Entry each = mapping.entries().get(i);
             String key = prefix + each.key().text();
             Optional<SourceSpan> unsupported = Optional.empty();
-            if (each.value() instanceof YamlNode.Mapping nested
-                    && key.endsWith("transport-security")) {
+            if (each.value() instanceof YamlNode.Mapping nested && key.endsWith("transport-security")) {
                 unsupported = read(nested, key + ".", found);
             } else if (isInBraces(mapping)) {
-                int end =
-                        i + 1 < mapping.entries().size()
-                                ? mapping.entries().get(i + 1).key().span().start()
-                                : mapping.span().end() - 1;
+                int end = i + 1 < mapping.entries().size()
+                        ? mapping.entries().get(i + 1).key().span().start()
+                        : mapping.span().end() - 1;
                 found.add(inBraces(each, key, end));
             } else if (indent(each).isBlank()) {
                 found.add(onLines(each, key));
@@ -159,17 +146,13 @@ record ParsedConfigFile(
     private static String value(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar ->
-                    scalar.style() == YamlNode.Style.PLAIN && scalar.text().matches(YAML_NULL)
-                            ? ""
-                            : scalar.text();
+                scalar.style() == YamlNode.Style.PLAIN && scalar.text().matches(YAML_NULL) ? "" : scalar.text();
             case YamlNode.Sequence list ->
-                    list.items().stream()
-                            .map(ParsedConfigFile::value)
-                            .collect(Collectors.joining(","));
+                list.items().stream().map(ParsedConfigFile::value).collect(Collectors.joining(","));
             case YamlNode.Mapping mapping ->
-                    mapping.entries().stream()
-                            .map(e -> e.key().text() + "=" + value(e.value()))
-                            .collect(Collectors.joining(","));
+                mapping.entries().stream()
+                        .map(e -> e.key().text() + "=" + value(e.value()))
+                        .collect(Collectors.joining(","));
         };
     }
 

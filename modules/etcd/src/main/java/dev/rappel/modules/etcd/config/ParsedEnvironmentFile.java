@@ -27,14 +27,12 @@ record ParsedEnvironmentFile(String path, String text, List<Variable> variables)
             int lineEnd = text.indexOf('\n', at);
             lineEnd = lineEnd < 0 ? text.length() : lineEnd;
             int equals = text.indexOf('=', at);
-            boolean comment =
-                    at < text.length() && (text.charAt(at) == '#' || text.charAt(at) == ';');
+            boolean comment = at < text.length() && (text.charAt(at) == '#' || text.charAt(at) == ';');
             if (comment || equals < 0 || equals > lineEnd) {
                 at = Math.min(lineEnd + 1, text.length());
                 continue;
             }
-            Variable variable =
-                    variable(text, text.substring(at, equals).strip(), equals + 1, lineStart);
+            Variable variable = variable(text, text.substring(at, equals).strip(), equals + 1, lineStart);
             found.add(variable);
             at = variable.lineEnd();
         }

@@ -29,8 +29,7 @@ public record ParsedPodManifest(
 
     public static ParsedPodManifest of(String path, String text) {
         DiagnosticCollector problems = new DiagnosticCollector();
-        Optional<YamlNode> root =
-                YamlReader.read(new SourceText(path, text), YamlReader.Dialect.VARIABLES, problems);
+        Optional<YamlNode> root = YamlReader.read(new SourceText(path, text), YamlReader.Dialect.VARIABLES, problems);
         if (root.isEmpty() || problems.hasErrors()) {
             return unreadable(path, text, ParsedConfigFile.firstError(problems));
         }
@@ -43,18 +42,16 @@ public record ParsedPodManifest(
 
     private static ParsedPodManifest of(String path, String text, YamlNode container) {
         List<YamlNode.Scalar> words = command(container);
-        Optional<YamlNode.Scalar> image =
-                child(Optional.of(container), "image")
-                        .filter(YamlNode.Scalar.class::isInstance)
-                        .map(YamlNode.Scalar.class::cast);
-        Optional<String> trouble =
-                words.stream()
-                        .filter(word -> !before(word.span()).matches("\\s*- +"))
-                        .findFirst()
-                        .map(word ->
-                                "line "
-                                        + word.span().line()
-                                        + " has an unsupported layout: write each argument of the command on a line of its own, as `- --name=m1`");
+        Optional<YamlNode.Scalar> image = child(Optional.of(container), "image")
+                .filter(YamlNode.Scalar.class::isInstance)
+                .map(YamlNode.Scalar.class::cast);
+        Optional<String> trouble = words.stream()
+                .filter(word -> !before(word.span()).matches("\\s*- +"))
+                .findFirst()
+                .map(word -> "line "
+                        + word.span().line()
+                        + " has an unsupported layout: write each argument of the command on a line of its"
+                        + " own, as `- --name=m1`");
         return new ParsedPodManifest(path, text, image, words, trouble);
     }
 
@@ -111,13 +108,11 @@ public record ParsedPodManifest(
             String flag = first.text().replaceFirst("^--?", "");
             int equals = flag.indexOf('=');
             String value = equals < 0 ? "true" : flag.substring(equals + 1);
-            found.add(
-                    new ConfigSetting(
-                            equals < 0 ? flag : flag.substring(0, equals),
-                            two ? last.text() : value,
-                            ConfigSetting.Form.FLAG,
-                            new SettingLocation.ManifestFlag(
-                                    path, lineStart(first), lineEnd(last), before(first.span()))));
+            found.add(new ConfigSetting(
+                    equals < 0 ? flag : flag.substring(0, equals),
+                    two ? last.text() : value,
+                    ConfigSetting.Form.FLAG,
+                    new SettingLocation.ManifestFlag(path, lineStart(first), lineEnd(last), before(first.span()))));
         }
         return found;
     }
@@ -129,8 +124,7 @@ public record ParsedPodManifest(
         }
         YamlNode.Scalar last = command.getLast();
         int end = lineEnd(last);
-        return new SettingLocation.ManifestFlag(path, end, end, before(last.span()))
-                .rewrite("", options);
+        return new SettingLocation.ManifestFlag(path, end, end, before(last.span())).rewrite("", options);
     }
 
     private int lineStart(YamlNode.Scalar word) {

@@ -35,7 +35,8 @@ record ParsedUnitFile(String path, String text, List<Directive> directives) {
             boolean continued = line.endsWith("\\");
             while (continued && end < text.length()) {
                 int next = lineEnd(text, end + 1);
-                String more = text.substring(Math.min(end + 1, text.length()), next).strip();
+                String more =
+                        text.substring(Math.min(end + 1, text.length()), next).strip();
                 // A comment line does not end a continuation.
                 continued = more.startsWith("#") || more.startsWith(";") || more.endsWith("\\");
                 end = next;

@@ -20,18 +20,16 @@ record ReplacementOption(String name, String key, Optional<String> value, String
     private static final String PREFIX = "ETCD_";
 
     /** One component of a Go duration such as {@code 1h30m}. */
-    private static final Pattern PART =
-            Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
+    private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
 
-    private static final Map<String, BigDecimal> UNITS =
-            Map.of(
-                    "ns", new BigDecimal(1),
-                    "us", new BigDecimal(1_000),
-                    "µs", new BigDecimal(1_000),
-                    "ms", new BigDecimal(1_000_000),
-                    "s", new BigDecimal(1_000_000_000),
-                    "m", new BigDecimal(60_000_000_000L),
-                    "h", new BigDecimal(3_600_000_000_000L));
+    private static final Map<String, BigDecimal> UNITS = Map.of(
+            "ns", new BigDecimal(1),
+            "us", new BigDecimal(1_000),
+            "µs", new BigDecimal(1_000),
+            "ms", new BigDecimal(1_000_000),
+            "s", new BigDecimal(1_000_000_000),
+            "m", new BigDecimal(60_000_000_000L),
+            "h", new BigDecimal(3_600_000_000_000L));
 
     /** The value types of a configuration file. */
     enum Kind {
@@ -50,12 +48,10 @@ record ReplacementOption(String name, String key, Optional<String> value, String
             case "duration" -> Kind.NANOSECONDS;
             case "int", "int64", "uint", "uint32", "uint64" -> Kind.NUMBER;
             default ->
-                    name.matches("log-outputs?|cipher-suites|.*-allowed-(cn|hostname)")
-                            ? Kind.LIST
-                            // These flags have custom types but are numbers in a file.
-                            : name.matches("max-concurrent-streams|.*snapshot-catch-?up-entries")
-                                    ? Kind.NUMBER
-                                    : Kind.TEXT;
+                name.matches("log-outputs?|cipher-suites|.*-allowed-(cn|hostname)")
+                        ? Kind.LIST
+                        // These flags have custom types but are numbers in a file.
+                        : name.matches("max-concurrent-streams|.*snapshot-catch-?up-entries") ? Kind.NUMBER : Kind.TEXT;
         };
     }
 
@@ -67,10 +63,7 @@ record ReplacementOption(String name, String key, Optional<String> value, String
         String text = value.orElse("");
         return switch (kind()) {
             case NANOSECONDS -> nanoseconds(text);
-            case TRUTH ->
-                    text.matches("[1tT]|TRUE|True")
-                            ? "true"
-                            : text.matches("[0fF]|FALSE|False") ? "false" : text;
+            case TRUTH -> text.matches("[1tT]|TRUE|True") ? "true" : text.matches("[0fF]|FALSE|False") ? "false" : text;
             default -> text;
         };
     }
@@ -93,9 +86,9 @@ record ReplacementOption(String name, String key, Optional<String> value, String
             case TRUTH, NUMBER, NANOSECONDS -> fileValue();
             case TEXT -> ParsedConfigFile.quoted(fileValue());
             case LIST ->
-                    Arrays.stream(fileValue().split(","))
-                            .map(ParsedConfigFile::quoted)
-                            .collect(Collectors.joining(", ", "[", "]"));
+                Arrays.stream(fileValue().split(","))
+                        .map(ParsedConfigFile::quoted)
+                        .collect(Collectors.joining(", ", "[", "]"));
         };
     }
 
@@ -122,10 +115,9 @@ record ReplacementOption(String name, String key, Optional<String> value, String
      */
     static Optional<String> flag(String variable) {
         return variable.startsWith(PREFIX)
-                ? Optional.of(
-                        variable.substring(PREFIX.length())
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', '-'))
+                ? Optional.of(variable.substring(PREFIX.length())
+                        .toLowerCase(Locale.ROOT)
+                        .replace('_', '-'))
                 : Optional.empty();
     }
 }

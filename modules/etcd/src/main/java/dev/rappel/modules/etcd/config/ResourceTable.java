@@ -30,8 +30,7 @@ final class ResourceTable {
     private static String[] columns(String name, String line, int columns) {
         String[] row = line.split("\t", -1);
         if (row.length != columns) {
-            throw new IllegalStateException(
-                    name + " does not have " + columns + " columns: " + line);
+            throw new IllegalStateException(name + " does not have " + columns + " columns: " + line);
         }
         return row;
     }

@@ -32,12 +32,8 @@ public sealed interface SettingLocation {
         /** Returns the value between two offsets, without enclosing quotes. */
         static ValueText between(String text, int start, int end) {
             boolean quoted =
-                    end - start > 1
-                            && isQuote(text.charAt(start))
-                            && text.charAt(end - 1) == text.charAt(start);
-            return quoted
-                    ? new ValueText(text, start + 1, end - 1)
-                    : new ValueText(text, start, end);
+                    end - start > 1 && isQuote(text.charAt(start)) && text.charAt(end - 1) == text.charAt(start);
+            return quoted ? new ValueText(text, start + 1, end - 1) : new ValueText(text, start, end);
         }
 
         static boolean isQuote(char c) {
@@ -57,8 +53,7 @@ public sealed interface SettingLocation {
      * @param raw the value as written; empty if there is none
      * @param literal whether the line is split only at whitespace, as a variable's value is
      */
-    record Flag(String path, String text, int start, int end, String raw, boolean literal)
-            implements SettingLocation {
+    record Flag(String path, String text, int start, int end, String raw, boolean literal) implements SettingLocation {
         List<TextEdit> rewrite(List<ReplacementOption> instead) {
             if (instead.isEmpty()) {
                 int from = start;
@@ -92,26 +87,20 @@ public sealed interface SettingLocation {
     }
 
     /** An assignment in a unit's {@code Environment=} directive. */
-    record UnitVariable(
-            String path, String text, ParsedUnitFile.Directive in, UnitWord word, boolean alone)
+    record UnitVariable(String path, String text, ParsedUnitFile.Directive in, UnitWord word, boolean alone)
             implements SettingLocation {
         List<TextEdit> rewrite(List<ReplacementOption> instead) {
             if (instead.isEmpty() && alone) {
                 return List.of(new TextEdit(path, in.lineStart(), in.lineEnd(), ""));
             }
             String old = word.value().substring(word.value().indexOf('=') + 1);
-            String words =
-                    instead.stream()
-                            .map(g ->
-                                    '"'
-                                            + ReplacementOption.variable(g.name())
-                                            + "="
-                                            + g.value()
-                                                    .orElse(old)
-                                                    .replace("\\", "\\\\")
-                                                    .replace("\"", "\\\"")
-                                            + '"')
-                            .collect(Collectors.joining(" "));
+            String words = instead.stream()
+                    .map(g -> '"'
+                            + ReplacementOption.variable(g.name())
+                            + "="
+                            + g.value().orElse(old).replace("\\", "\\\\").replace("\"", "\\\"")
+                            + '"')
+                    .collect(Collectors.joining(" "));
             return List.of(new TextEdit(path, word.start(), word.end(), words));
         }
 
@@ -127,20 +116,15 @@ public sealed interface SettingLocation {
     }
 
     /** A line of an EnvironmentFile. */
-    record FileVariable(String path, String text, ParsedEnvironmentFile.Variable variable)
-            implements SettingLocation {
+    record FileVariable(String path, String text, ParsedEnvironmentFile.Variable variable) implements SettingLocation {
         List<TextEdit> rewrite(List<ReplacementOption> instead) {
             String raw = text.substring(variable.start(), variable.end());
-            String lines =
-                    instead.stream()
-                            .map(g ->
-                                    ReplacementOption.variable(g.name())
-                                            + "="
-                                            + g.value()
-                                                    .map(ParsedEnvironmentFile::written)
-                                                    .orElse(raw)
-                                            + "\n")
-                            .collect(Collectors.joining());
+            String lines = instead.stream()
+                    .map(g -> ReplacementOption.variable(g.name())
+                            + "="
+                            + g.value().map(ParsedEnvironmentFile::written).orElse(raw)
+                            + "\n")
+                    .collect(Collectors.joining());
             return List.of(new TextEdit(path, variable.lineStart(), variable.lineEnd(), lines));
         }
 
@@ -151,8 +135,7 @@ public sealed interface SettingLocation {
     }
 
     /** A key of the YAML file. */
-    record FileKey(String path, String key, ParsedConfigFile.Entry entry)
-            implements SettingLocation {
+    record FileKey(String path, String key, ParsedConfigFile.Entry entry) implements SettingLocation {
         List<TextEdit> rewrite(List<ReplacementOption> instead) {
             List<String> keys = new ArrayList<>();
             for (ReplacementOption given : instead) {
@@ -165,8 +148,7 @@ public sealed interface SettingLocation {
 
         /** Inserts another key before this one, in the same mapping. */
         TextEdit before(String other) {
-            String line =
-                    entry.between().isPresent() ? other + ", " : entry.indent() + other + "\n";
+            String line = entry.between().isPresent() ? other + ", " : entry.indent() + other + "\n";
             return new TextEdit(path, entry.start(), entry.start(), line);
         }
 
@@ -185,11 +167,10 @@ public sealed interface SettingLocation {
      */
     record ManifestFlag(String path, int start, int end, String indent) implements SettingLocation {
         List<TextEdit> rewrite(String value, List<ReplacementOption> instead) {
-            String lines =
-                    instead.stream()
-                            .map(g -> "--" + g.name() + "=" + g.value().orElse(value))
-                            .map(flag -> indent + ParsedConfigFile.plain(flag) + "\n")
-                            .collect(Collectors.joining());
+            String lines = instead.stream()
+                    .map(g -> "--" + g.name() + "=" + g.value().orElse(value))
+                    .map(flag -> indent + ParsedConfigFile.plain(flag) + "\n")
+                    .collect(Collectors.joining());
             return List.of(new TextEdit(path, start, end, lines));
         }
     }

@@ -8,24 +8,23 @@ import java.util.regex.Pattern;
 /** Expands specifiers and variables as systemd does, leaving unknown ones unexpanded. */
 final class SpecifierExpansion {
     /** The specifiers that have the same value in every system unit. */
-    private static final Map<String, String> FIXED_SPECIFIERS =
-            Map.of(
-                    "%",
-                    "%",
-                    "t",
-                    "/run",
-                    "S",
-                    "/var/lib",
-                    "C",
-                    "/var/cache",
-                    "L",
-                    "/var/log",
-                    "E",
-                    "/etc",
-                    "T",
-                    "/tmp",
-                    "V",
-                    "/var/tmp");
+    private static final Map<String, String> FIXED_SPECIFIERS = Map.of(
+            "%",
+            "%",
+            "t",
+            "/run",
+            "S",
+            "/var/lib",
+            "C",
+            "/var/cache",
+            "L",
+            "/var/log",
+            "E",
+            "/etc",
+            "T",
+            "/tmp",
+            "V",
+            "/var/tmp");
 
     private static final String NAME = "[A-Za-z_][A-Za-z0-9_]*";
     private static final Pattern BARE_VARIABLE = Pattern.compile("\\$(" + NAME + ")");
@@ -67,11 +66,8 @@ final class SpecifierExpansion {
     static String variables(String text, Map<String, String> environment) {
         return BRACED_VARIABLE
                 .matcher(text)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(
-                                found.group(1) == null
-                                        ? "$"
-                                        : environment.getOrDefault(found.group(1), found.group())));
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null ? "$" : environment.getOrDefault(found.group(1), found.group())));
     }
 
     /** Whether the value appears to contain an unexpanded variable or specifier. */

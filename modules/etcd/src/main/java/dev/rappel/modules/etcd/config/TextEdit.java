@@ -20,13 +20,10 @@ record TextEdit(String path, int start, int end, String replacement) {
     /** Sorts the edits by position and merges overlapping ones. */
     private static List<TextEdit> merged(String text, List<TextEdit> edits) {
         List<TextEdit> merged = new ArrayList<>();
-        for (TextEdit edit :
-                edits.stream()
-                        .distinct()
-                        .sorted(
-                                Comparator.comparingInt(TextEdit::start)
-                                        .thenComparingInt(TextEdit::end))
-                        .toList()) {
+        for (TextEdit edit : edits.stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(TextEdit::start).thenComparingInt(TextEdit::end))
+                .toList()) {
             if (merged.isEmpty() || merged.getLast().end() <= edit.start()) {
                 merged.add(edit);
             } else {

@@ -59,10 +59,9 @@ record TranslationRules(List<Rule> all) {
     }
 
     static TranslationRules of(MinorVersion from, MinorVersion to) {
-        return new TranslationRules(
-                ResourceTable.rows(name(from, to), 4).stream()
-                        .map(row -> new Rule(op(row[0]), row[1], row[2], row[3]))
-                        .toList());
+        return new TranslationRules(ResourceTable.rows(name(from, to), 4).stream()
+                .map(row -> new Rule(op(row[0]), row[1], row[2], row[3]))
+                .toList());
     }
 
     private static Op op(String word) {
@@ -76,22 +75,20 @@ record TranslationRules(List<Rule> all) {
     /** Returns the rule that applies to an option with this value. */
     Optional<Rule> option(String name, String value) {
         return all.stream()
-                .filter(r ->
-                        switch (r.op()) {
-                            case VALUE -> r.from().equals(name + "=" + value);
-                            case DROP, RENAME, GATE, REFUSE, SAME, ONE -> r.from().equals(name);
-                            default -> false;
-                        })
+                .filter(r -> switch (r.op()) {
+                    case VALUE -> r.from().equals(name + "=" + value);
+                    case DROP, RENAME, GATE, REFUSE, SAME, ONE -> r.from().equals(name);
+                    default -> false;
+                })
                 .findFirst();
     }
 
     Optional<Rule> gate(String gate) {
         return all.stream()
-                .filter(r ->
-                        switch (r.op()) {
-                            case UNGATE, DROP_GATE, ALL_GATES, REFUSE_GATE -> true;
-                            default -> false;
-                        })
+                .filter(r -> switch (r.op()) {
+                    case UNGATE, DROP_GATE, ALL_GATES, REFUSE_GATE -> true;
+                    default -> false;
+                })
                 .filter(r -> r.from().equals(gate))
                 .findFirst();
     }

@@ -28,12 +28,11 @@ public final class UnappliedConfigCheck {
         return !config.wrapper()
                 && config.source()
                         .process()
-                        .filter(process ->
-                                differs(flags(config.settings()), flags(process), Map.of())
-                                        || differs(
-                                                variables(config.source()),
-                                                NameValueParser.pairs(process.environment()),
-                                                NameValueParser.pairs(common)))
+                        .filter(process -> differs(flags(config.settings()), flags(process), Map.of())
+                                || differs(
+                                        variables(config.source()),
+                                        NameValueParser.pairs(process.environment()),
+                                        NameValueParser.pairs(common)))
                         .isPresent();
     }
 
@@ -44,9 +43,7 @@ public final class UnappliedConfigCheck {
      * @param inherited values that the process may have from elsewhere
      */
     private static boolean differs(
-            Map<String, String> configured,
-            Map<String, String> actual,
-            Map<String, String> inherited) {
+            Map<String, String> configured, Map<String, String> actual, Map<String, String> inherited) {
         if (configured.values().stream().anyMatch(SpecifierExpansion::hasUnexpanded)) {
             return false;
         }
@@ -62,20 +59,17 @@ public final class UnappliedConfigCheck {
 
     private static Map<String, String> flags(List<ConfigSetting> settings) {
         Map<String, String> flags = new HashMap<>();
-        settings.stream()
-                .filter(s -> s.form() == ConfigSetting.Form.FLAG)
-                .forEach(s -> flags.put(s.name(), s.value()));
+        settings.stream().filter(s -> s.form() == ConfigSetting.Form.FLAG).forEach(s -> flags.put(s.name(), s.value()));
         return flags;
     }
 
     private static Map<String, String> variables(ConfigSources source) {
-        Map<String, String> configured =
-                UnitEnvironment.of(
-                                source,
-                                source.unitFiles().stream()
-                                        .map(f -> ParsedUnitFile.of(f.path(), f.text()))
-                                        .toList())
-                        .values();
+        Map<String, String> configured = UnitEnvironment.of(
+                        source,
+                        source.unitFiles().stream()
+                                .map(f -> ParsedUnitFile.of(f.path(), f.text()))
+                                .toList())
+                .values();
         configured.keySet().removeIf(name -> !RELEVANT_VARIABLE.matcher(name).matches());
         return configured;
     }

@@ -29,9 +29,7 @@ record UnitEnvironment(List<Assigned> all) {
             return name.equals("ETCD_UNSUPPORTED_ARCH") || name.equals("ETCD_CONFIG_FILE")
                     ? Optional.empty()
                     : ReplacementOption.flag(name)
-                            .map(flag ->
-                                    new ConfigSetting(
-                                            flag, value, ConfigSetting.Form.VARIABLE, place));
+                            .map(flag -> new ConfigSetting(flag, value, ConfigSetting.Form.VARIABLE, place));
         }
     }
 
@@ -59,8 +57,7 @@ record UnitEnvironment(List<Assigned> all) {
         for (ConfigSources.TextFile file : source.environmentFiles()) {
             for (ParsedEnvironmentFile.Variable variable :
                     ParsedEnvironmentFile.of(file.path(), file.text()).variables()) {
-                SettingLocation place =
-                        new SettingLocation.FileVariable(file.path(), file.text(), variable);
+                SettingLocation place = new SettingLocation.FileVariable(file.path(), file.text(), variable);
                 all.add(new Assigned(variable.name(), variable.value(), place));
             }
         }
@@ -70,25 +67,17 @@ record UnitEnvironment(List<Assigned> all) {
     }
 
     private static List<Assigned> assigned(
-            ParsedUnitFile unit,
-            ParsedUnitFile.Directive directive,
-            Map<String, String> specifiers) {
+            ParsedUnitFile unit, ParsedUnitFile.Directive directive, Map<String, String> specifiers) {
         List<Assigned> found = new ArrayList<>();
         List<UnitWord> words = unit.words(directive);
         for (UnitWord word : words) {
             int equals = word.value().indexOf('=');
             if (equals > 0) {
-                found.add(
-                        new Assigned(
-                                word.value().substring(0, equals),
-                                SpecifierExpansion.specifiers(
-                                        word.value().substring(equals + 1), specifiers),
-                                new SettingLocation.UnitVariable(
-                                        unit.path(),
-                                        unit.text(),
-                                        directive,
-                                        word,
-                                        words.size() == 1)));
+                found.add(new Assigned(
+                        word.value().substring(0, equals),
+                        SpecifierExpansion.specifiers(word.value().substring(equals + 1), specifiers),
+                        new SettingLocation.UnitVariable(
+                                unit.path(), unit.text(), directive, word, words.size() == 1)));
             }
         }
         return found;

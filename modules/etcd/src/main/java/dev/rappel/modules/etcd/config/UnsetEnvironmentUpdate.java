@@ -12,16 +12,14 @@ import java.util.Set;
  * @param removed the variables that are removed
  */
 record UnsetEnvironmentUpdate(Set<String> kept, Set<String> removed) {
-    static UnsetEnvironmentUpdate of(
-            List<ConfigTranslator.Outcome> outcomes, List<ReplacementOption> added) {
+    static UnsetEnvironmentUpdate of(List<ConfigTranslator.Outcome> outcomes, List<ReplacementOption> added) {
         Set<String> here = new LinkedHashSet<>();
         Set<String> gone = new LinkedHashSet<>();
         for (ConfigTranslator.Outcome outcome : outcomes) {
             if (outcome.setting().form() == ConfigSetting.Form.VARIABLE) {
                 (outcome.changed() ? gone : here)
                         .add(ReplacementOption.variable(outcome.setting().name()));
-                outcome.replacements()
-                        .forEach(given -> here.add(ReplacementOption.variable(given.name())));
+                outcome.replacements().forEach(given -> here.add(ReplacementOption.variable(given.name())));
             }
         }
         added.forEach(given -> here.add(ReplacementOption.variable(given.name())));
@@ -43,13 +41,12 @@ record UnsetEnvironmentUpdate(Set<String> kept, Set<String> removed) {
         List<TextEdit> edits = new ArrayList<>();
         for (ParsedUnitFile.Directive directive : unit.service("UnsetEnvironment")) {
             List<UnitWord> words = unit.words(directive);
-            List<UnitWord> back = words.stream().filter(w -> kept.contains(w.value())).toList();
+            List<UnitWord> back =
+                    words.stream().filter(w -> kept.contains(w.value())).toList();
             boolean all = back.size() == words.size();
             back.forEach(word ->
-                    edits.addAll(
-                            new SettingLocation.UnitVariable(
-                                            unit.path(), unit.text(), directive, word, all)
-                                    .rewrite(List.of())));
+                    edits.addAll(new SettingLocation.UnitVariable(unit.path(), unit.text(), directive, word, all)
+                            .rewrite(List.of())));
         }
         return edits;
     }

@@ -11,15 +11,18 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.downgrade}. */
 public record DowngradeArguments(
-        @Doc("The minor version to downgrade to. Not needed for cancelling.")
-                @ExampleValue("\"3.6\"")
-                Optional<VersionNumber> target,
-        @Doc(
-                        "`enabled`: the downgrade is enabled and every member has migrated its storage. `finished`: all members run the target version and the downgrade has ended. `cancelled`: no downgrade is enabled.")
-                @DefaultValue("enabled")
-                State state,
+        @Doc("The minor version to downgrade to. Not needed for cancelling.") @ExampleValue("\"3.6\"")
+        Optional<VersionNumber> target,
+
+        @Doc("`enabled`: the downgrade is enabled and every member has migrated its storage. `finished`: all"
+                + " members run the target version and the downgrade has ended. `cancelled`: no downgrade is"
+                + " enabled.")
+        @DefaultValue("enabled")
+        State state,
+
         @Doc("How long to wait for that state.") @DefaultValue("60s") @ExampleValue("2m")
-                Duration timeout,
+        Duration timeout,
+
         @FlattenedRecord MemberAccess access) {
     public DowngradeArguments {
         if (state != State.CANCELLED && target.isEmpty()) {

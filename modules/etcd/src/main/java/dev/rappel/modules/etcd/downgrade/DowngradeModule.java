@@ -27,36 +27,29 @@ import java.util.Set;
  * member, because etcd's responses to these requests are unreliable.
  */
 public final class DowngradeModule implements Module<DowngradeArguments, ClusterState> {
-    public static final ModuleSpec<DowngradeArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.downgrade",
-                            DowngradeArguments.class,
-                            """
-                            Manages the cluster downgrade that etcd 3.6 and later require before \
-                            an older binary can start. Enabled: etcd has validated the \
-                            downgrade, and every member has migrated its storage to the target \
-                            and written a raft snapshot since. Finished: all members run the \
-                            target version and the downgrade has ended. Cancelled: no downgrade \
-                            is in progress; this needs only a quorum. A downgrade from 3.5 to \
-                            3.4 must not use this module.\
-                            """,
-                            """
-                            - name: Enable the downgrade
-                              etcd.downgrade:
-                                target: "3.6"
-                                state: enabled
-                              become: true
-                              run_once: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "enabled",
-                                    ValueType.Simple.BOOL,
-                                    "Whether a downgrade is in progress."),
-                            new DeclaredOutput(
-                                    "target",
-                                    ValueType.Simple.TEXT,
-                                    "The target version; empty if no downgrade is in progress."));
+    public static final ModuleSpec<DowngradeArguments> SPEC = ModuleSpec.of(
+                    "etcd.downgrade", DowngradeArguments.class, """
+                    Manages the cluster downgrade that etcd 3.6 and later require before \
+                    an older binary can start. Enabled: etcd has validated the \
+                    downgrade, and every member has migrated its storage to the target \
+                    and written a raft snapshot since. Finished: all members run the \
+                    target version and the downgrade has ended. Cancelled: no downgrade \
+                    is in progress; this needs only a quorum. A downgrade from 3.5 to \
+                    3.4 must not use this module.\
+                    """, """
+                    - name: Enable the downgrade
+                      etcd.downgrade:
+                        target: "3.6"
+                        state: enabled
+                      become: true
+                      run_once: true
+                    """)
+            .results(
+                    new DeclaredOutput("enabled", ValueType.Simple.BOOL, "Whether a downgrade is in progress."),
+                    new DeclaredOutput(
+                            "target",
+                            ValueType.Simple.TEXT,
+                            "The target version; empty if no downgrade is in progress."));
 
     private static final MinorVersion OLDEST_TARGET = new MinorVersion(3, 5);
 
@@ -67,9 +60,8 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
 
     @Override
     public ObservationMethod<ClusterState> observe(ModuleCall<DowngradeArguments> call) {
-        return new ObservationMethod.Direct<>(host ->
-                DowngradeStateQuery.at(
-                        host, MemberAccessByHost.of(call, DowngradeArguments::access)));
+        return new ObservationMethod.Direct<>(
+                host -> DowngradeStateQuery.at(host, MemberAccessByHost.of(call, DowngradeArguments::access)));
     }
 
     private static MinorVersion target(DowngradeArguments args) {
@@ -98,16 +90,12 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         List<ClusterProblem> silent = DowngradeProgress.silent(state);
         if (!silent.isEmpty()) {
             return new Change.Blocked<>(
-                    ClusterProblem.seen(silent),
-                    ClusterProblem.help(silent),
-                    Change.Lifted.BY_ACTS);
+                    ClusterProblem.seen(silent), ClusterProblem.help(silent), Change.Lifted.BY_ACTS);
         }
-        Optional<String> other =
-                DowngradeProgress.target(state).filter(t -> !DowngradeProgress.is(t, target));
+        Optional<String> other = DowngradeProgress.target(state).filter(t -> !DowngradeProgress.is(t, target));
         if (other.isPresent()) {
             return new Change.Blocked<>(
-                    "a downgrade to " + other.get() + " is in progress",
-                    "finish or cancel that first");
+                    "a downgrade to " + other.get() + " is in progress", "finish or cancel that first");
         }
         if (DowngradeProgress.untilEnabled(state, target).isEmpty()) {
             return new Change.None<>();
@@ -115,8 +103,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         boolean on = DowngradeProgress.isOn(state);
         if (!on && DowngradeProgress.anyRuns(state, target)) {
             if (DowngradeProgress.isAt(state, target)) {
-                return new Change
-                        .None<>(); // a partial upgrade that has not raised the cluster version yet
+                return new Change.None<>(); // a partial upgrade that has not raised the cluster version yet
             }
             return new Change.Blocked<>(
                     "the downgrade was cancelled while some members run "
@@ -129,13 +116,8 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                 List.of(
                         on
                                 ? Act.quiet(
-                                        Act.Kind.CHECK,
-                                        "storage",
-                                        "wait until it is " + target + " on every member")
-                                : Act.quiet(
-                                        Act.Kind.CHANGE,
-                                        "downgrade",
-                                        "off → enabled, target " + target)),
+                                        Act.Kind.CHECK, "storage", "wait until it is " + target + " on every member")
+                                : Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)),
                 state,
                 Set.of("enabled", "target"));
     }
@@ -149,12 +131,8 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                                         ? Act.quiet(
                                                 Act.Kind.CHANGE,
                                                 "downgrade",
-                                                "enabled → off, cluster and storage stay at "
-                                                        + target)
-                                        : Act.quiet(
-                                                Act.Kind.CHECK,
-                                                "downgrade",
-                                                "wait until the leader ends it")),
+                                                "enabled → off, cluster and storage stay at " + target)
+                                        : Act.quiet(Act.Kind.CHECK, "downgrade", "wait until the leader ends it")),
                         state,
                         Set.of("enabled", "target"));
     }
@@ -166,8 +144,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         if (!state.hasQuorum()) {
             List<ClusterProblem> findings = ClusterHealthCheck.findings(state);
             return new Change.Blocked<>(
-                    "cannot cancel the downgrade without a quorum: "
-                            + ClusterProblem.seen(findings),
+                    "cannot cancel the downgrade without a quorum: " + ClusterProblem.seen(findings),
                     ClusterProblem.help(findings),
                     Change.Lifted.BY_ACTS);
         }
@@ -184,10 +161,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
             throws Failure, InterruptedException {
         DowngradeArguments args = call.args();
         DowngradeSwitch switching =
-                new DowngradeSwitch(
-                        host,
-                        MemberAccessByHost.of(call, DowngradeArguments::access),
-                        args.timeout());
+                new DowngradeSwitch(host, MemberAccessByHost.of(call, DowngradeArguments::access), args.timeout());
         switch (args.state()) {
             case ENABLED -> switching.enable(target(args));
             case FINISHED -> switching.finish(target(args));
@@ -201,10 +175,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
      * Cancelling takes an explicit {@code cancelled} task.
      */
     @Override
-    public Undo undo(
-            ClusterState before,
-            ModuleCall<DowngradeArguments> call,
-            Change.Some<ClusterState> change) {
+    public Undo undo(ClusterState before, ModuleCall<DowngradeArguments> call, Change.Some<ClusterState> change) {
         return new Undo.Nothing();
     }
 

@@ -20,23 +20,18 @@ final class DowngradeProgress {
         List<ClusterProblem> found = silent(state);
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
-            if (status.downgrade().filter(d -> isEnabled(d, target)).isEmpty()
-                    && !is(status.version(), target)) {
+            if (status.downgrade().filter(d -> isEnabled(d, target)).isEmpty() && !is(status.version(), target)) {
                 found.add(new ClusterProblem(a.host(), "has not seen the downgrade yet", ""));
             }
             if (reportsStorageVersion(status.version()) && !is(status.storage().orElse(""), target)) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "its storage version is " + status.storage().orElse("unknown"),
-                                state.seeJournal(a)));
+                found.add(new ClusterProblem(
+                        a.host(), "its storage version is " + status.storage().orElse("unknown"), state.seeJournal(a)));
             }
             if (!is(a.clusterVersion(), target)) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "reports cluster version " + a.clusterVersion(),
-                                "check that all members respond: the leader waits for each of them"));
+                found.add(new ClusterProblem(
+                        a.host(),
+                        "reports cluster version " + a.clusterVersion(),
+                        "check that all members respond: the leader waits for each of them"));
             }
         }
         return found;
@@ -47,18 +42,14 @@ final class DowngradeProgress {
         List<ClusterProblem> found = silent(state);
         for (MemberReport.Answered a : state.answered()) {
             if (!is(a.status().version(), target)) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "runs " + a.status().version(),
-                                "downgrade its binary to " + target));
+                found.add(new ClusterProblem(
+                        a.host(), "runs " + a.status().version(), "downgrade its binary to " + target));
             }
             if (!is(a.clusterVersion(), target)) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "reports cluster version " + a.clusterVersion(),
-                                "wait until all members run " + target));
+                found.add(new ClusterProblem(
+                        a.host(),
+                        "reports cluster version " + a.clusterVersion(),
+                        "wait until all members run " + target));
             }
             if (isOn(a)) {
                 found.add(new ClusterProblem(a.host(), "the downgrade is still enabled", ""));
@@ -109,10 +100,9 @@ final class DowngradeProgress {
      */
     static boolean isAt(ClusterState state, MinorVersion target) {
         return state.answered().stream()
-                .allMatch(a ->
-                        is(a.clusterVersion(), target)
-                                && (!reportsStorageVersion(a.status().version())
-                                        || is(a.status().storage().orElse(""), target)));
+                .allMatch(a -> is(a.clusterVersion(), target)
+                        && (!reportsStorageVersion(a.status().version())
+                                || is(a.status().storage().orElse(""), target)));
     }
 
     static List<ClusterProblem> silent(ClusterState state) {
@@ -133,7 +123,9 @@ final class DowngradeProgress {
      * Whether this server version reports its storage version, as all that {@link #hasProtocol} do.
      */
     static boolean reportsStorageVersion(String version) {
-        return MinorVersion.parse(version).filter(DowngradeProgress::hasProtocol).isPresent();
+        return MinorVersion.parse(version)
+                .filter(DowngradeProgress::hasProtocol)
+                .isPresent();
     }
 
     /** Whether this version fully implements the downgrade API, as 3.6 and later do. */

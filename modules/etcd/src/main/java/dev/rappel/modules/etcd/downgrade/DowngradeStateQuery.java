@@ -13,8 +13,7 @@ import dev.rappel.modules.etcd.rpc.MemberStatus;
 final class DowngradeStateQuery {
     private DowngradeStateQuery() {}
 
-    static ClusterState at(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    static ClusterState at(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         ClusterState seen = ClusterQuery.at(host, connections);
         return switch (PendingDowngradeProbe.pending(host, connections, seen)) {
             case ON -> withDowngradeEnabled(seen);
@@ -23,13 +22,8 @@ final class DowngradeStateQuery {
                 if (!seen.hasQuorum()) {
                     yield seen; // the lost quorum is the more important problem to report
                 }
-                throw Failure.of(
-                                Failure.Kind.FAILED,
-                                "cannot determine whether a downgrade is enabled")
-                        .why(
-                                "the 3.5 members did not respond in "
-                                        + PendingDowngradeProbe.MAX_ATTEMPTS
-                                        + " attempts")
+                throw Failure.of(Failure.Kind.FAILED, "cannot determine whether a downgrade is enabled")
+                        .why("the 3.5 members did not respond in " + PendingDowngradeProbe.MAX_ATTEMPTS + " attempts")
                         .help("check that the cluster has a stable leader, and run again");
             }
         };
@@ -40,10 +34,9 @@ final class DowngradeStateQuery {
         MemberStatus.Downgrade on = new MemberStatus.Downgrade(true, "3.5");
         return new ClusterState(
                 seen.reports().stream()
-                        .map(s ->
-                                s instanceof MemberReport.Answered a
-                                        ? a.with(a.status().with(on))
-                                        : s)
+                        .map(s -> s instanceof MemberReport.Answered a
+                                ? a.with(a.status().with(on))
+                                : s)
                         .toList(),
                 seen.units());
     }

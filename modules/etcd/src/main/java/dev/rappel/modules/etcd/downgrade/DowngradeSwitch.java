@@ -42,10 +42,10 @@ final class DowngradeSwitch {
      */
     private HostAccess speaker(ClusterState seen) {
         return seen.voters(host.partitionHosts()).stream()
-                .filter(voter ->
-                        seen.on(voter.name())
-                                .filter(a -> DowngradeProgress.reportsStorageVersion(a.status().version()))
-                                .isPresent())
+                .filter(voter -> seen.on(voter.name())
+                        .filter(a -> DowngradeProgress.reportsStorageVersion(
+                                a.status().version()))
+                        .isPresent())
                 .findFirst()
                 .orElseGet(() -> seen.voterHost(host));
     }
@@ -56,17 +56,11 @@ final class DowngradeSwitch {
         boolean alreadyEnabled = false;
         HostAccess speaker = speaker(ClusterQuery.at(host, connections));
         try (EtcdClient rpc = MemberConnector.open(speaker, connections);
-                StatusPoller poller =
-                        StatusPoller.of(
-                                host, connections, s -> DowngradeProgress.isLowered(s, target))) {
+                StatusPoller poller = StatusPoller.of(host, connections, s -> DowngradeProgress.isLowered(s, target))) {
             MemberStatus status = rpc.status();
             if (!DowngradeProgress.reportsStorageVersion(status.version())) {
                 throw Failure.of(Failure.Kind.REFUSED, "cannot enable the downgrade")
-                        .why(
-                                speaker.name()
-                                        + " runs "
-                                        + status.version()
-                                        + ", which never responds to this request")
+                        .why(speaker.name() + " runs " + status.version() + ", which never responds to this request")
                         .help("run the task on a host whose member is 3.6 or later");
             }
             if (status.downgrade()
@@ -93,9 +87,7 @@ final class DowngradeSwitch {
             boolean nudged = false;
             while (true) {
                 List<ClusterProblem> missing =
-                        new ArrayList<>(
-                                DowngradeProgress.untilEnabled(
-                                        ClusterQuery.at(host, connections), target));
+                        new ArrayList<>(DowngradeProgress.untilEnabled(ClusterQuery.at(host, connections), target));
                 if (missing.isEmpty() && !alreadyEnabled) {
                     missing.addAll(withoutNewSnapshot(all, before));
                 }
@@ -104,14 +96,9 @@ final class DowngradeSwitch {
                 }
                 if (countdown.isOver()) {
                     boolean cancelled = !alreadyEnabled && tryCancel(rpc);
-                    throw Failure.of(
-                                    Failure.Kind.FAILED,
-                                    "not all members completed the switch to " + target)
+                    throw Failure.of(Failure.Kind.FAILED, "not all members completed the switch to " + target)
                             .why(ClusterProblem.seen(missing))
-                            .help(
-                                    cancelled
-                                            ? "the downgrade was cancelled"
-                                            : "the downgrade is still enabled");
+                            .help(cancelled ? "the downgrade was cancelled" : "the downgrade is still enabled");
                 }
                 if (!nudged && countdown.elapsed().compareTo(NUDGE_AFTER) > 0) {
                     nudged = true;
@@ -148,17 +135,15 @@ final class DowngradeSwitch {
         }
     }
 
-    private static void validate(EtcdClient rpc, MinorVersion target)
-            throws Failure, InterruptedException {
+    private static void validate(EtcdClient rpc, MinorVersion target) throws Failure, InterruptedException {
         try {
             rpc.downgrade(DowngradeAction.VALIDATE, target.toString(), REQUEST_TIMEOUT);
         } catch (Failure e) {
             throw e.is(EtcdError.INVALID_DOWNGRADE_TARGET)
-                    ? e.help(
-                            "perhaps a downgrade was cancelled while some members ran "
-                                    + target
-                                    + ": first roll them back with "
-                                    + target.next().rollbackPlaybook())
+                    ? e.help("perhaps a downgrade was cancelled while some members ran "
+                            + target
+                            + ": first roll them back with "
+                            + target.next().rollbackPlaybook())
                     : e;
         }
     }
@@ -170,11 +155,8 @@ final class DowngradeSwitch {
         List<ClusterProblem> found = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             if (now.get(i) <= before.get(i)) {
-                found.add(
-                        new ClusterProblem(
-                                all.get(i).name(),
-                                "has not written a raft snapshot since the downgrade was enabled",
-                                ""));
+                found.add(new ClusterProblem(
+                        all.get(i).name(), "has not written a raft snapshot since the downgrade was enabled", ""));
             }
         }
         return found;
@@ -191,21 +173,16 @@ final class DowngradeSwitch {
             cancel(first);
             return;
         }
-        try (StatusPoller poller =
-                StatusPoller.of(
-                        host,
-                        connections,
-                        s ->
-                                DowngradeProgress.reportsStorageVersion(s.version())
-                                        && !DowngradeProgress.isOn(s))) {
+        try (StatusPoller poller = StatusPoller.of(
+                host,
+                connections,
+                s -> DowngradeProgress.reportsStorageVersion(s.version()) && !DowngradeProgress.isOn(s))) {
             Poller.until(
                     host,
                     timeout,
                     poller::awaitMatch,
                     "the downgrade to " + target + " is not finished",
-                    () ->
-                            DowngradeProgress.untilFinished(
-                                    DowngradeStateQuery.at(host, connections), target));
+                    () -> DowngradeProgress.untilFinished(DowngradeStateQuery.at(host, connections), target));
         } catch (Failure timedOut) {
             ClusterState now = DowngradeStateQuery.at(host, connections);
             if (!DowngradeProgress.isDone(now, target)) {
@@ -224,7 +201,8 @@ final class DowngradeSwitch {
             rpc.downgrade(DowngradeAction.CANCEL, "", Duration.ofSeconds(60));
         } catch (Failure e) {
             if (seen.answered().stream()
-                    .anyMatch(a -> DowngradeProgress.reportsStorageVersion(a.status().version()))) {
+                    .anyMatch(a ->
+                            DowngradeProgress.reportsStorageVersion(a.status().version()))) {
                 throw e;
             }
             // 3.5 never responds to this request; the loop below checks the result.
@@ -235,22 +213,14 @@ final class DowngradeSwitch {
             List<ClusterProblem> missing = new ArrayList<>();
             state.answered().stream()
                     .filter(DowngradeProgress::isOn)
-                    .forEach(a ->
-                            missing.add(
-                                    new ClusterProblem(
-                                            a.host(), "the downgrade is still enabled", "")));
+                    .forEach(a -> missing.add(new ClusterProblem(a.host(), "the downgrade is still enabled", "")));
             missing.addAll(notRaised(state));
             if (missing.isEmpty()) {
                 return;
             } else if (countdown.isOver()) {
-                throw Failure.of(
-                                Failure.Kind.FAILED,
-                                "the downgrade was not cancelled on all members")
+                throw Failure.of(Failure.Kind.FAILED, "the downgrade was not cancelled on all members")
                         .why(ClusterProblem.seen(missing))
-                        .help(
-                                state.leader()
-                                        .map(state::seeJournal)
-                                        .orElse("check whether the cluster has a leader"));
+                        .help(state.leader().map(state::seeJournal).orElse("check whether the cluster has a leader"));
             }
             host.reportProgress("waiting: " + ClusterProblem.seen(missing));
             host.pause(POLL_INTERVAL);
@@ -262,27 +232,20 @@ final class DowngradeSwitch {
      * members run. Empty unless all members respond.
      */
     private static List<ClusterProblem> notRaised(ClusterState state) {
-        List<MinorVersion> minors =
-                state.answered().stream()
-                        .flatMap(a -> MinorVersion.parse(a.status().version()).stream())
-                        .distinct()
-                        .toList();
+        List<MinorVersion> minors = state.answered().stream()
+                .flatMap(a -> MinorVersion.parse(a.status().version()).stream())
+                .distinct()
+                .toList();
         List<ClusterProblem> found = new ArrayList<>();
         if (minors.size() == 1 && state.silent().isEmpty()) {
             state.answered().stream()
-                    .filter(a ->
-                            !DowngradeProgress.is(a.clusterVersion(), minors.getFirst())
-                                    || (DowngradeProgress.reportsStorageVersion(a.status().version())
-                                            && !DowngradeProgress.is(
-                                                    a.status().storage().orElse(""),
-                                                    minors.getFirst())))
-                    .forEach(a ->
-                            found.add(
-                                    new ClusterProblem(
-                                            a.host(),
-                                            "the cluster and storage versions are not back at "
-                                                    + minors.getFirst(),
-                                            "")));
+                    .filter(a -> !DowngradeProgress.is(a.clusterVersion(), minors.getFirst())
+                            || (DowngradeProgress.reportsStorageVersion(
+                                            a.status().version())
+                                    && !DowngradeProgress.is(
+                                            a.status().storage().orElse(""), minors.getFirst())))
+                    .forEach(a -> found.add(new ClusterProblem(
+                            a.host(), "the cluster and storage versions are not back at " + minors.getFirst(), "")));
         }
         return found;
     }

@@ -14,26 +14,20 @@ import java.time.Duration;
  * snapshot, so it can start only if the snapshot was written after the downgrade was enabled.
  */
 final class NewestRaftSnapshot {
-    private static final String NEWEST =
-            """
-            ls "$1/member/snap" >/dev/null || exit 1
-            ls "$1/member/snap" | sed -n 's/^[0-9a-f]*-\\([0-9a-f]\\{16\\}\\)\\.snap$/\\1/p' | sort | tail -n 1
-            """;
+    private static final String NEWEST = """
+        ls "$1/member/snap" >/dev/null || exit 1
+        ls "$1/member/snap" | sed -n 's/^[0-9a-f]*-\\([0-9a-f]\\{16\\}\\)\\.snap$/\\1/p' | sort | tail -n 1
+        """;
 
     private NewestRaftSnapshot() {}
 
     /** Returns the log index of the newest snapshot; 0 if there is none. */
-    static long newest(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    static long newest(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         String dataDir = MemberConnector.dataDir(host, connections);
-        ScriptResult reply =
-                host.run(
-                        Script.of(NEWEST, Duration.ofSeconds(15), new Value.Text(dataDir))
-                                .having(Script.Impact.NONE));
+        ScriptResult reply = host.run(Script.of(NEWEST, Duration.ofSeconds(15), new Value.Text(dataDir))
+                .having(Script.Impact.NONE));
         if (!reply.ok()) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "the raft snapshots of etcd on " + host.name() + " cannot be listed")
+            throw Failure.of(Failure.Kind.REFUSED, "the raft snapshots of etcd on " + host.name() + " cannot be listed")
                     .why(reply.err().strip())
                     .help("run the task with `become: true`");
         }

@@ -13,18 +13,19 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.raft_snapshot}. */
 public record RaftSnapshotArguments(
-        @Doc(
-                        "The minor version that the members roll back to. The patch version is read from the binaries kept on the hosts.")
-                @ExampleValue("\"3.7\"")
-                VersionNumber version,
+        @Doc("The minor version that the members roll back to. The patch version is read from the binaries kept on"
+                + " the hosts.")
+        @ExampleValue("\"3.7\"")
+        VersionNumber version,
+
         @Doc("The release archive passed to `etcd.binary` for the rollback, if any.")
-                @ExampleValue("etcd-v3.7.4-linux-amd64.tar.gz")
-                @InterpretedAs(ArgumentTextKind.FILE)
-                Optional<String> archive,
-        @Doc("How long to wait for every member to write a snapshot.")
-                @DefaultValue("60s")
-                @ExampleValue("2m")
-                Duration timeout,
+        @ExampleValue("etcd-v3.7.4-linux-amd64.tar.gz")
+        @InterpretedAs(ArgumentTextKind.FILE)
+        Optional<String> archive,
+
+        @Doc("How long to wait for every member to write a snapshot.") @DefaultValue("60s") @ExampleValue("2m")
+        Duration timeout,
+
         @FlattenedRecord MemberAccess access) {
     public RaftSnapshotArguments {
         if (version.parts().size() < 2) {

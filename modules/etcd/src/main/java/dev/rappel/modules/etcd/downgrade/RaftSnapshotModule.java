@@ -28,8 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Forces every member to write a Raft snapshot from which the rollback version can start. */
-public final class RaftSnapshotModule
-        implements Module<RaftSnapshotArguments, RaftSnapshotModule.State> {
+public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, RaftSnapshotModule.State> {
     /**
      * The version that writes the unreadable log entries. Enabling a downgrade to it forces the
      * snapshots.
@@ -48,23 +47,19 @@ public final class RaftSnapshotModule
     }
 
     public static final ModuleSpec<RaftSnapshotArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.raft_snapshot",
-                    RaftSnapshotArguments.class,
-                    """
-                    Ensures that every member has a raft snapshot from which the rollback \
-                    version can start. etcd 3.7.0 to 3.7.3 crash on log entries written by 3.5; \
-                    a newer snapshot skips them. If a member lacks one, a downgrade to 3.5 is \
-                    enabled, which makes every member write a snapshot, and then cancelled. No \
-                    member is restarted.\
-                    """,
-                    """
-                    - name: Write raft snapshots that 3.7 can start from
-                      etcd.raft_snapshot:
-                        version: "3.7"
-                      become: true
-                      run_once: true
-                    """);
+            ModuleSpec.of("etcd.raft_snapshot", RaftSnapshotArguments.class, """
+                Ensures that every member has a raft snapshot from which the rollback \
+                version can start. etcd 3.7.0 to 3.7.3 crash on log entries written by 3.5; \
+                a newer snapshot skips them. If a member lacks one, a downgrade to 3.5 is \
+                enabled, which makes every member write a snapshot, and then cancelled. No \
+                member is restarted.\
+                """, """
+                - name: Write raft snapshots that 3.7 can start from
+                  etcd.raft_snapshot:
+                    version: "3.7"
+                  become: true
+                  run_once: true
+                """);
 
     private final MemberDiscovery discovery;
 
@@ -84,8 +79,7 @@ public final class RaftSnapshotModule
         return new ObservationMethod.Direct<>(host -> {
             List<HostAccess> all = host.partitionHosts();
             Optional<VersionNumber> release = ArchiveVersionReader.given(call);
-            List<Boolean> without =
-                    Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
+            List<Boolean> without = Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
             return new State(
                     ClusterQuery.at(host, connections),
                     all.stream()
@@ -100,18 +94,14 @@ public final class RaftSnapshotModule
      * it is safe.
      */
     private boolean needsSnapshot(
-            HostAccess host,
-            MemberAccessByHost connections,
-            MinorVersion to,
-            Optional<VersionNumber> release)
+            HostAccess host, MemberAccessByHost connections, MinorVersion to, Optional<VersionNumber> release)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, connections.of(host).unit());
-        boolean runs =
-                member.process()
-                        .flatMap(DiscoveredMember.RunningMember::version)
-                        .map(MinorVersion::of)
-                        .filter(to::equals)
-                        .isPresent();
+        boolean runs = member.process()
+                .flatMap(DiscoveredMember.RunningMember::version)
+                .map(MinorVersion::of)
+                .filter(to::equals)
+                .isPresent();
         VersionNumber next = RollbackVersion.of(member, to, release).orElse(oldest(to));
         return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
     }
@@ -127,12 +117,12 @@ public final class RaftSnapshotModule
             return new Change.None<>();
         }
         String hosts = String.join(", ", state.without);
-        List<String> silent = state.cluster.silent().stream().map(MemberReport::host).toList();
-        List<String> others =
-                state.cluster.answered().stream()
-                        .filter(a -> !DowngradeProgress.is(a.status().version(), OLD.next()))
-                        .map(MemberReport::host)
-                        .toList();
+        List<String> silent =
+                state.cluster.silent().stream().map(MemberReport::host).toList();
+        List<String> others = state.cluster.answered().stream()
+                .filter(a -> !DowngradeProgress.is(a.status().version(), OLD.next()))
+                .map(MemberReport::host)
+                .toList();
         if (!silent.isEmpty() || !others.isEmpty()) {
             return new Change.Blocked<>(
                     "etcd 3.7.0 to 3.7.3 crash at startup on the log of %s, which has entries written by"
@@ -146,20 +136,17 @@ public final class RaftSnapshotModule
                                                     Stream.concat(silent.stream(), others.stream())
                                                             .toList()),
                                             silent.size() + others.size() == 1 ? "does" : "do"),
-                    (silent.isEmpty()
-                                    ? ""
-                                    : "start etcd on " + String.join(", ", silent) + " first; or ")
+                    (silent.isEmpty() ? "" : "start etcd on " + String.join(", ", silent) + " first; or ")
                             + "roll back to a later 3.7: -e etcd_old_archive=/path/to/etcd-v3.7.4-linux-amd64.tar.gz",
                     Change.Lifted.BY_ACTS);
         }
         return new Change.Some<>(
-                List.of(
-                        Act.quiet(
-                                Act.Kind.CHANGE,
-                                "raft snapshots",
-                                "force one on every member: the log of "
-                                        + hosts
-                                        + " has entries written by 3.5, which crash 3.7.0 to 3.7.3")),
+                List.of(Act.quiet(
+                        Act.Kind.CHANGE,
+                        "raft snapshots",
+                        "force one on every member: the log of "
+                                + hosts
+                                + " has entries written by 3.5, which crash 3.7.0 to 3.7.3")),
                 new State(state.cluster, List.of()),
                 Set.of());
     }
@@ -167,19 +154,17 @@ public final class RaftSnapshotModule
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<RaftSnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
-        DowngradeSwitch switching =
-                new DowngradeSwitch(
-                        host,
-                        MemberAccessByHost.of(call, RaftSnapshotArguments::access),
-                        call.args().timeout());
+        DowngradeSwitch switching = new DowngradeSwitch(
+                host,
+                MemberAccessByHost.of(call, RaftSnapshotArguments::access),
+                call.args().timeout());
         switching.enable(OLD);
         switching.cancel();
         return ModuleCall.nothing();
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<RaftSnapshotArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<RaftSnapshotArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
     }
 

@@ -21,11 +21,9 @@ public final class EtcdGuard implements ServiceGuard {
     }
 
     @Override
-    public List<ServiceMember> affectedMembers(
-            HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+    public List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure, InterruptedException {
-        HostMembers onHost =
-                HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), targets);
+        HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), targets);
         if (targets.contains(new Disruption.WholeHost())) {
             requireDataAfterReboot(host, onHost, settings);
         }
@@ -44,8 +42,7 @@ public final class EtcdGuard implements ServiceGuard {
     }
 
     /** Also checks stopped members, which would start with an empty data directory too. */
-    private static void requireDataAfterReboot(
-            HostAccess host, HostMembers onHost, GuardSettings settings)
+    private static void requireDataAfterReboot(HostAccess host, HostMembers onHost, GuardSettings settings)
             throws Failure, InterruptedException {
         // Without a task the guard is only ordering hosts. etcd.reboot runs this check itself.
         if (settings.taskArguments(host.name())
@@ -57,12 +54,11 @@ public final class EtcdGuard implements ServiceGuard {
             if (member.kind() == HostMembers.Kind.OTHER) {
                 continue;
             }
-            Optional<HostProblem> loss =
-                    DataMountCheck.ofUnit(
-                            host,
-                            member.unit(),
-                            settings.fromVariables(EtcdGuardSettings.Mounts.class, host.name())
-                                    .assumeMounted());
+            Optional<HostProblem> loss = DataMountCheck.ofUnit(
+                    host,
+                    member.unit(),
+                    settings.fromVariables(EtcdGuardSettings.Mounts.class, host.name())
+                            .assumeMounted());
             if (loss.isPresent()) {
                 throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
                         .why(loss.get().what())

@@ -15,17 +15,21 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The variables that the guard reads. The etcd modules take their defaults from the same ones. */
 record EtcdGuardSettings(
-        @DefaultFromVariable("etcd_quorum_timeout") @DefaultValue("20s") Duration quorumTimeout,
-        @DefaultFromVariable("etcd_start_deadline") @DefaultValue("3m") Duration startDeadline) {
+        @DefaultFromVariable("etcd_quorum_timeout") @DefaultValue("20s")
+        Duration quorumTimeout,
+
+        @DefaultFromVariable("etcd_start_deadline") @DefaultValue("3m")
+        Duration startDeadline) {
 
     /** Read separately, so that another invalid variable cannot block a host without etcd. */
     record ConfiguredUnit(
-            @DefaultFromVariable(MemberAccess.UNIT_VARIABLE) @DefaultValue("etcd") String unit) {}
+            @DefaultFromVariable(MemberAccess.UNIT_VARIABLE) @DefaultValue("etcd")
+            String unit) {}
 
     /** Read only before a reboot. */
     record Mounts(
             @DefaultFromVariable("etcd_assume_mounted") @DefaultValue("false")
-                    boolean assumeMounted) {}
+            boolean assumeMounted) {}
 
     static String unit(GuardSettings settings, String host) throws Failure {
         Optional<MemberAccess> own = ofTask(settings, host);
@@ -42,32 +46,28 @@ record EtcdGuardSettings(
      *     applies
      */
     static MemberAccessByHost connections(
-            GuardSettings settings, HostAccess host, HostMembers.Member member, boolean onlyMember)
-            throws Failure {
+            GuardSettings settings, HostAccess host, HostMembers.Member member, boolean onlyMember) throws Failure {
         MemberAccess own = access(settings, host.name());
         boolean configured = HostMembers.isSameUnit(own.unit(), member.unit());
         Map<String, MemberAccess> byHost = new ConcurrentHashMap<>();
-        return peer ->
-                byHost.computeIfAbsent(
-                        peer.name(),
-                        name -> {
-                            MemberAccess access;
-                            try {
-                                access = access(settings, name);
-                            } catch (Failure invalid) {
-                                access = own; // reported when that host's own member is interrupted
-                            }
-                            return configured
-                                    ? access
-                                    : new MemberAccess(
-                                            HostMembers.withoutSuffix(member.unit()),
-                                            access.endpoint().filter(_ -> onlyMember),
-                                            access.cacert(),
-                                            access.cert(),
-                                            access.key(),
-                                            access.user(),
-                                            access.password());
-                        });
+        return peer -> byHost.computeIfAbsent(peer.name(), name -> {
+            MemberAccess access;
+            try {
+                access = access(settings, name);
+            } catch (Failure invalid) {
+                access = own; // reported when that host's own member is interrupted
+            }
+            return configured
+                    ? access
+                    : new MemberAccess(
+                            HostMembers.withoutSuffix(member.unit()),
+                            access.endpoint().filter(_ -> onlyMember),
+                            access.cacert(),
+                            access.cert(),
+                            access.key(),
+                            access.user(),
+                            access.password());
+        });
     }
 
     private static MemberAccess access(GuardSettings settings, String host) throws Failure {

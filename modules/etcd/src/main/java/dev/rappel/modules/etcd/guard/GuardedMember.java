@@ -62,18 +62,14 @@ record GuardedMember(
 
     /** The errors that prove a member is not serving, as opposed to rejecting this client. */
     private static final Set<MemberReason> NOT_SERVING =
-            EnumSet.of(
-                    MemberReason.TIMEOUT, MemberReason.NO_LEADER, MemberReason.CONNECTION_REFUSED);
+            EnumSet.of(MemberReason.TIMEOUT, MemberReason.NO_LEADER, MemberReason.CONNECTION_REFUSED);
 
     /**
      * Queries a running member. Returns empty if there is evidence that it contributes to no
      * quorum: restarting such members one at a time would wait forever for the first to serve.
      */
     static Optional<GuardedMember> find(
-            HostAccess host,
-            HostMembers.Member member,
-            MemberAccessByHost connections,
-            EtcdGuardSettings settings)
+            HostAccess host, HostMembers.Member member, MemberAccessByHost connections, EtcdGuardSettings settings)
             throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.quorumTimeout());
         while (true) {
@@ -81,32 +77,27 @@ record GuardedMember(
             if (state.listed().isEmpty()) {
                 state = ClusterSurvey.of(host, connections);
             }
-            Optional<MemberStatus> status =
-                    state.on(host.name()).map(MemberReport.Answered::status);
+            Optional<MemberStatus> status = state.on(host.name()).map(MemberReport.Answered::status);
             Optional<String> refusal =
-                    status.isPresent() && !state.listed().isEmpty()
-                            ? refusal(host, connections)
-                            : Optional.empty();
-            GuardedMember found =
-                    new GuardedMember(
-                            member.unit(),
-                            connections,
-                            settings,
-                            status.filter(_ -> refusal.isEmpty()),
-                            refusal,
-                            state.answered().stream()
-                                    .map(answered -> answered.status().cluster())
-                                    .findFirst(),
-                            member.kind() == HostMembers.Kind.UNIT
-                                    ? Optional.of(new CrashLoopWatch(member.unit()))
-                                    : Optional.empty(),
-                            new AtomicReference<>());
+                    status.isPresent() && !state.listed().isEmpty() ? refusal(host, connections) : Optional.empty();
+            GuardedMember found = new GuardedMember(
+                    member.unit(),
+                    connections,
+                    settings,
+                    status.filter(_ -> refusal.isEmpty()),
+                    refusal,
+                    state.answered().stream()
+                            .map(answered -> answered.status().cluster())
+                            .findFirst(),
+                    member.kind() == HostMembers.Kind.UNIT
+                            ? Optional.of(new CrashLoopWatch(member.unit()))
+                            : Optional.empty(),
+                    new AtomicReference<>());
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
                 return Optional.of(found);
             }
-            if (PeerCensus.take(host, connections)
-                    .provesNoQuorum(member.state() == HostMembers.State.ACTIVE)) {
+            if (PeerCensus.take(host, connections).provesNoQuorum(member.state() == HostMembers.State.ACTIVE)) {
                 return Optional.empty();
             }
             if (status.filter(reported -> reported.leader() == 0).isEmpty()) {
@@ -138,27 +129,17 @@ record GuardedMember(
     /** Why a member did not return the member list. */
     private record Problem(MemberReason reason, String text) {
         static Problem of(ClusterState state, HostAccess host) {
-            Optional<Problem> silent =
-                    state.silent().stream()
-                            .filter(report -> report.host().equals(host.name()))
-                            .map(report -> new Problem(report.reason(), report.why()))
-                            .findFirst();
-            return silent.or(() ->
-                            state.on(host.name())
-                                    .map(answered ->
-                                            answered.status().leader() == 0
-                                                    ? new Problem(
-                                                            MemberReason.NO_LEADER,
-                                                            "it has no leader")
-                                                    : answered.readFailure()
-                                                            .map(failure ->
-                                                                    new Problem(
-                                                                            failure.reason(),
-                                                                            failure.why()))
-                                                            .orElse(
-                                                                    new Problem(
-                                                                            MemberReason.LEARNER,
-                                                                            "a learner cannot list the members"))))
+            Optional<Problem> silent = state.silent().stream()
+                    .filter(report -> report.host().equals(host.name()))
+                    .map(report -> new Problem(report.reason(), report.why()))
+                    .findFirst();
+            return silent.or(() -> state.on(host.name())
+                            .map(answered -> answered.status().leader() == 0
+                                    ? new Problem(MemberReason.NO_LEADER, "it has no leader")
+                                    : answered.readFailure()
+                                            .map(failure -> new Problem(failure.reason(), failure.why()))
+                                            .orElse(new Problem(
+                                                    MemberReason.LEARNER, "a learner cannot list the members"))))
                     .orElse(new Problem(MemberReason.UNKNOWN, "it does not respond"));
         }
     }
@@ -190,8 +171,7 @@ record GuardedMember(
     }
 
     @Override
-    public GuardVerdict canSpare(HostAccess host, Situation situation)
-            throws Failure, InterruptedException {
+    public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.quorumTimeout());
         while (true) {
             GuardVerdict verdict = judgeNow(host, situation);
@@ -207,8 +187,7 @@ record GuardedMember(
     }
 
     /** Queries the cluster; before an act, also records which peer connections work. */
-    private GuardVerdict judgeNow(HostAccess host, Situation situation)
-            throws Failure, InterruptedException {
+    private GuardVerdict judgeNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
         ClusterState state = ClusterSurvey.of(host, connections);
         if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
             return judge(host, situation, state);
@@ -232,7 +211,8 @@ record GuardedMember(
             throws Failure, InterruptedException {
         Optional<MemberStatus> self = state.on(host.name()).map(MemberReport.Answered::status);
         if (self.filter(MemberStatus::learner).isPresent()) {
-            return new GuardVerdict.Allowed(new ResultBuilder().put("learner", true).fields());
+            return new GuardVerdict.Allowed(
+                    new ResultBuilder().put("learner", true).fields());
         }
         if (refusal.isPresent()) {
             return QuorumRules.judgeBlind(
@@ -256,23 +236,17 @@ record GuardedMember(
                     problem.text(),
                     QuorumRules.remedy(problem.reason()));
         }
-        Set<Long> stopped =
-                situation.stopped().stream()
-                        .flatMap(other ->
-                                other instanceof GuardedMember member
-                                        ? member.status().stream()
-                                        : Stream.empty())
-                        .map(MemberStatus::id)
-                        .collect(Collectors.toSet());
-        GuardVerdict verdict =
-                QuorumRules.judge(
-                        state,
-                        host.name(),
-                        self.or(() -> status).map(MemberStatus::id),
-                        stopped,
-                        situation.started().size());
-        if (verdict instanceof GuardVerdict.Denied denied
-                && denied.reason() == GuardVerdict.Reason.PEERS_UNHEALTHY) {
+        Set<Long> stopped = situation.stopped().stream()
+                .flatMap(other -> other instanceof GuardedMember member ? member.status().stream() : Stream.empty())
+                .map(MemberStatus::id)
+                .collect(Collectors.toSet());
+        GuardVerdict verdict = QuorumRules.judge(
+                state,
+                host.name(),
+                self.or(() -> status).map(MemberStatus::id),
+                stopped,
+                situation.started().size());
+        if (verdict instanceof GuardVerdict.Denied denied && denied.reason() == GuardVerdict.Reason.PEERS_UNHEALTHY) {
             Optional<PeerCensus> hidden = runningOutOfReach(host, state);
             if (hidden.isPresent()) {
                 return QuorumRules.judgeBlind(
@@ -297,22 +271,17 @@ record GuardedMember(
             if (state.byId(voter.id()).isEmpty()) {
                 boolean reachable = false;
                 for (String url : voter.clientUrls()) {
-                    reachable |=
-                            !Endpoint.isLocalUrl(url)
-                                    && PeerCensus.port(host, url) == PeerCensus.Presence.ACTIVE;
+                    reachable |= !Endpoint.isLocalUrl(url) && PeerCensus.port(host, url) == PeerCensus.Presence.ACTIVE;
                 }
-                if (reachable
-                        || PeerCensus.port(host, voter.peerUrls().getFirst())
-                                != PeerCensus.Presence.ACTIVE) {
+                if (reachable || PeerCensus.port(host, voter.peerUrls().getFirst()) != PeerCensus.Presence.ACTIVE) {
                     return Optional.empty();
                 }
             }
         }
-        List<String> peers =
-                state.voters().stream()
-                        .map(voter -> state.name(voter.id()))
-                        .filter(name -> !name.equals(host.name()))
-                        .toList();
+        List<String> peers = state.voters().stream()
+                .map(voter -> state.name(voter.id()))
+                .filter(name -> !name.equals(host.name()))
+                .toList();
         return Optional.of(new PeerCensus(peers, List.of(), List.of()));
     }
 
@@ -334,18 +303,16 @@ record GuardedMember(
 
         long reported = 0;
         while (true) {
-            HostMembers.State state =
-                    HostMembers.query(host, unit, List.of())
-                            .find(unit)
-                            .map(HostMembers.Member::state)
-                            .orElse(HostMembers.State.STOPPED);
+            HostMembers.State state = HostMembers.query(host, unit, List.of())
+                    .find(unit)
+                    .map(HostMembers.Member::state)
+                    .orElse(HostMembers.State.STOPPED);
             if (state == HostMembers.State.STOPPED) {
                 return false;
             }
-            Optional<String> problem =
-                    state == HostMembers.State.ACTIVE
-                            ? whyNotServing(host)
-                            : Optional.of(unit + " is starting or stopping");
+            Optional<String> problem = state == HostMembers.State.ACTIVE
+                    ? whyNotServing(host)
+                    : Optional.of(unit + " is starting or stopping");
             if (problem.isEmpty()) {
                 PeerConnections before = peers.get();
                 if (before != null) {
@@ -362,10 +329,7 @@ record GuardedMember(
                                         + " has not recovered after "
                                         + DurationText.print(settings.startDeadline()))
                         .why(problem.get())
-                        .help(
-                                "see journalctl -u "
-                                        + unit
-                                        + "; if it is just slow to start, raise etcd_start_deadline");
+                        .help("see journalctl -u " + unit + "; if it is just slow to start, raise etcd_start_deadline");
             }
             if (time.elapsed().toSeconds() > reported) {
                 reported = time.elapsed().toSeconds();
@@ -398,9 +362,7 @@ record GuardedMember(
         if (now.id() != before.id()
                 || now.cluster() != before.cluster()
                 || (!now.learner() && now.revision() < before.revision())) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "etcd on " + host.name() + " did not come back with its data")
+            throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " did not come back with its data")
                     .why("it was " + describe(before) + ", and is now " + describe(now))
                     .help("check its data directory and its configuration");
         }
@@ -409,9 +371,6 @@ record GuardedMember(
 
     private static String describe(MemberStatus status) {
         return "member %s of cluster %s at revision %d"
-                .formatted(
-                        MemberStatus.hex(status.id()),
-                        MemberStatus.hex(status.cluster()),
-                        status.revision());
+                .formatted(MemberStatus.hex(status.id()), MemberStatus.hex(status.cluster()), status.revision());
     }
 }

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
  * @param affectedUnits the units that stop when the target units stop
  */
 record HostMembers(List<Member> members, Set<String> affectedUnits) {
-    private static final String SCRIPT =
-            DependentUnits.SCRIPT + ScriptFactory.text(HostMembers.class, "members.sh");
+    private static final String SCRIPT = DependentUnits.SCRIPT + ScriptFactory.text(HostMembers.class, "members.sh");
 
     /** How a member is supervised. */
     enum Kind {
@@ -47,25 +46,14 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
         }
     }
 
-    static HostMembers query(
-            HostAccess host, String configuredUnit, List<Disruption.Target> targets)
+    static HostMembers query(HostAccess host, String configuredUnit, List<Disruption.Target> targets)
             throws Failure, InterruptedException {
-        Stream<String> units =
-                targets.stream()
-                        .flatMap(target ->
-                                target instanceof Disruption.Unit(String name)
-                                        ? Stream.of(name)
-                                        : Stream.empty());
-        ScriptResult reply =
-                host.run(
-                        ScriptFactory.reading(
-                                SCRIPT,
-                                Stream.concat(Stream.of(configuredUnit), units)
-                                        .toArray(String[]::new)));
+        Stream<String> units = targets.stream()
+                .flatMap(target -> target instanceof Disruption.Unit(String name) ? Stream.of(name) : Stream.empty());
+        ScriptResult reply = host.run(ScriptFactory.reading(
+                SCRIPT, Stream.concat(Stream.of(configuredUnit), units).toArray(String[]::new)));
         if (!reply.ok()) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "cannot determine whether etcd is running on " + host.name())
+            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether etcd is running on " + host.name())
                     .evidence(reply.lastLines());
         }
         return parse(reply.out());
@@ -77,12 +65,11 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
         for (String line : output.lines().toList()) {
             String[] fields = line.split(" ", -1);
             if (fields[0].equals("member") && fields.length == 5) {
-                members.add(
-                        new Member(
-                                Kind.valueOf(fields[1].toUpperCase(Locale.ROOT)),
-                                fields[2],
-                                State.valueOf(fields[3].toUpperCase(Locale.ROOT)),
-                                fields[4].equals("yes")));
+                members.add(new Member(
+                        Kind.valueOf(fields[1].toUpperCase(Locale.ROOT)),
+                        fields[2],
+                        State.valueOf(fields[3].toUpperCase(Locale.ROOT)),
+                        fields[4].equals("yes")));
             } else if (fields[0].equals("affected") && fields.length == 2) {
                 affected.add(fields[1]);
             }
@@ -94,17 +81,11 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
     List<Member> affectedBy(List<Disruption.Target> targets) {
         return members.stream()
                 .filter(Member::isRunning)
-                .filter(member ->
-                        targets.stream()
-                                .anyMatch(target ->
-                                        switch (target) {
-                                            case Disruption.WholeHost _ -> true;
-                                            case Disruption.Container(String name) ->
-                                                    member.kind() == Kind.POD
-                                                            && name.equals("etcd");
-                                            case Disruption.Unit _ ->
-                                                    affectedUnits.contains(member.unit());
-                                        }))
+                .filter(member -> targets.stream().anyMatch(target -> switch (target) {
+                    case Disruption.WholeHost _ -> true;
+                    case Disruption.Container(String name) -> member.kind() == Kind.POD && name.equals("etcd");
+                    case Disruption.Unit _ -> affectedUnits.contains(member.unit());
+                }))
                 .toList();
     }
 

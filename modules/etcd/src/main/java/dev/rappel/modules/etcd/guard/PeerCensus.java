@@ -31,20 +31,16 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
         NO_MEMBER
     }
 
-    static PeerCensus take(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        List<HostAccess> others =
-                host.partitionHosts().stream()
-                        .filter(other -> !other.name().equals(host.name()))
-                        .toList();
-        PeerCensus byUnit =
-                of(
-                        others.stream().map(HostAccess::name).toList(),
-                        Parallel.all(others, other -> unit(other, connections.of(other).unit())));
-        List<String> urls =
-                ConfiguredMember.read(host, connections.of(host).unit())
-                        .map(ConfiguredMember::peerUrls)
-                        .orElse(List.of());
+    static PeerCensus take(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
+        List<HostAccess> others = host.partitionHosts().stream()
+                .filter(other -> !other.name().equals(host.name()))
+                .toList();
+        PeerCensus byUnit = of(
+                others.stream().map(HostAccess::name).toList(),
+                Parallel.all(others, other -> unit(other, connections.of(other).unit())));
+        List<String> urls = ConfiguredMember.read(host, connections.of(host).unit())
+                .map(ConfiguredMember::peerUrls)
+                .orElse(List.of());
         if (urls.size() < byUnit.size()) { // the play has a host for every configured peer
             return byUnit;
         }
@@ -52,26 +48,18 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
     }
 
     private static PeerCensus of(List<String> names, List<Presence> presence) {
-        Function<Presence, List<String>> with =
-                wanted ->
-                        IntStream.range(0, names.size())
-                                .filter(i -> presence.get(i) == wanted)
-                                .mapToObj(names::get)
-                                .toList();
-        return new PeerCensus(
-                with.apply(Presence.ACTIVE),
-                with.apply(Presence.STOPPED),
-                with.apply(Presence.UNKNOWN));
+        Function<Presence, List<String>> with = wanted -> IntStream.range(0, names.size())
+                .filter(i -> presence.get(i) == wanted)
+                .mapToObj(names::get)
+                .toList();
+        return new PeerCensus(with.apply(Presence.ACTIVE), with.apply(Presence.STOPPED), with.apply(Presence.UNKNOWN));
     }
 
     private static Presence unit(HostAccess host, String unit) throws InterruptedException {
         try {
             return HostMembers.query(host, unit, List.of())
                     .find(unit)
-                    .map(member ->
-                            member.state() == HostMembers.State.ACTIVE
-                                    ? Presence.ACTIVE
-                                    : Presence.STOPPED)
+                    .map(member -> member.state() == HostMembers.State.ACTIVE ? Presence.ACTIVE : Presence.STOPPED)
                     .orElse(Presence.NO_MEMBER);
         } catch (Failure unreachable) {
             return Presence.UNKNOWN;

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 
 /** Decides whether a cluster keeps its quorum without a member. Performs no I/O. */
 final class QuorumRules {
-    private static final String OVERRIDE =
-            "to accept an outage, set `allow_outage: true` on the play";
+    private static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
 
     private QuorumRules() {}
 
@@ -29,8 +28,7 @@ final class QuorumRules {
      * @param stopped the members that will be down by then
      * @param started the number of members that are down now and will have been started by then
      */
-    static GuardVerdict judge(
-            ClusterState state, String host, Optional<Long> self, Set<Long> stopped, int started) {
+    static GuardVerdict judge(ClusterState state, String host, Optional<Long> self, Set<Long> stopped, int started) {
         List<ListedMember> voters = state.voters();
         int needed = voters.size() / 2 + 1;
         List<String> healthy = new ArrayList<>();
@@ -38,39 +36,31 @@ final class QuorumRules {
         List<String> leftDown = new ArrayList<>();
         for (ListedMember voter : voters) {
             if (!self.equals(Optional.of(voter.id()))) {
-                boolean isHealthy =
-                        state.byId(voter.id()).filter(MemberReport.Answered::isHealthy).isPresent();
-                (stopped.contains(voter.id()) ? leftDown : isHealthy ? healthy : unhealthy)
-                        .add(state.name(voter.id()));
+                boolean isHealthy = state.byId(voter.id())
+                        .filter(MemberReport.Answered::isHealthy)
+                        .isPresent();
+                (stopped.contains(voter.id()) ? leftDown : isHealthy ? healthy : unhealthy).add(state.name(voter.id()));
             }
         }
-        Value.MapValue seen =
-                new ResultBuilder()
-                        .put("voters", voters.size())
-                        .put("needed", needed)
-                        .put("healthy_peers", healthy)
-                        .put("unhealthy_peers", unhealthy)
-                        .fields();
-        boolean votes =
-                self.isEmpty() || voters.stream().anyMatch(voter -> voter.id() == self.get());
+        Value.MapValue seen = new ResultBuilder()
+                .put("voters", voters.size())
+                .put("needed", needed)
+                .put("healthy_peers", healthy)
+                .put("unhealthy_peers", unhealthy)
+                .fields();
+        boolean votes = self.isEmpty() || voters.stream().anyMatch(voter -> voter.id() == self.get());
         if (!votes) {
             return new GuardVerdict.Allowed(seen);
         }
         if (voters.size() == 1) {
             return new GuardVerdict.Allowed(
-                    seen,
-                    true,
-                    List.of(
-                            host
-                                    + " is the only voter: the cluster is unavailable while it is down"));
+                    seen, true, List.of(host + " is the only voter: the cluster is unavailable while it is down"));
         }
         int left = healthy.size() + Math.min(started, unhealthy.size());
         if (left < needed) {
             boolean mayRecover = left + unhealthy.size() >= needed;
             return new GuardVerdict.Denied(
-                    mayRecover
-                            ? GuardVerdict.Reason.PEERS_UNHEALTHY
-                            : GuardVerdict.Reason.TOO_FEW_MEMBERS,
+                    mayRecover ? GuardVerdict.Reason.PEERS_UNHEALTHY : GuardVerdict.Reason.TOO_FEW_MEMBERS,
                     "etcd would lose its quorum: without %s, %d of %d voters are left and %d are needed"
                                     .formatted(host, left, voters.size(), needed)
                             + list("; unhealthy: ", unhealthy)
@@ -102,23 +92,19 @@ final class QuorumRules {
      * @param cause why the query failed
      * @param remedy how to let the guard query the cluster
      */
-    static GuardVerdict judgeBlind(
-            PeerCensus peers, ServiceMember.Situation situation, String cause, String remedy) {
-        Value.MapValue seen =
-                new ResultBuilder()
-                        .put("queried", false)
-                        .put("active_peers", peers.active())
-                        .fields();
+    static GuardVerdict judgeBlind(PeerCensus peers, ServiceMember.Situation situation, String cause, String remedy) {
+        Value.MapValue seen = new ResultBuilder()
+                .put("queried", false)
+                .put("active_peers", peers.active())
+                .fields();
         String cannotQuery = "the guard cannot query etcd (" + cause + ")";
-        List<String> missing =
-                Stream.concat(peers.stopped().stream(), peers.unknown().stream()).toList();
+        List<String> missing = Stream.concat(peers.stopped().stream(), peers.unknown().stream())
+                .toList();
         String help = remedy + "; " + OVERRIDE;
         if (missing.size() > situation.started().size()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.PEERS_UNHEALTHY,
-                    cannotQuery
-                            + ", and the quorum may depend on this member"
-                            + list("; not running: ", missing),
+                    cannotQuery + ", and the quorum may depend on this member" + list("; not running: ", missing),
                     help,
                     seen);
         }
@@ -143,24 +129,22 @@ final class QuorumRules {
         return new GuardVerdict.Allowed(
                 seen,
                 true,
-                List.of(
-                        cannotQuery
-                                + ": it only checks that the other members are running, and transfers no leadership; "
-                                + remedy));
+                List.of(cannotQuery
+                        + ": it only checks that the other members are running, and transfers no leadership; "
+                        + remedy));
     }
 
     /** Returns a help line that names the missing variable or keyword. */
     static String remedy(MemberReason reason) {
         return switch (reason) {
             case LOGIN_NEEDED -> "set etcd_auth_user and etcd_auth_password";
-            case TLS, CONNECTION_CLOSED ->
-                    "set etcd_client_cacert, etcd_client_cert and etcd_client_key";
+            case TLS, CONNECTION_CLOSED -> "set etcd_client_cacert, etcd_client_cert and etcd_client_key";
             case NO_PERMISSION -> "set `become: true`, or etcd_endpoint";
             case UNIT_NOT_FOUND, PROCESS_NOT_FOUND -> "set etcd_unit or etcd_endpoint";
             case TIMEOUT, NO_LEADER, NOT_RUNNING, HOST_UNREACHABLE, LEARNER ->
-                    "check the cluster with the playbook etcd-health";
+                "check the cluster with the playbook etcd-health";
             case CONNECTION_REFUSED, UNKNOWN ->
-                    "set etcd_endpoint, with TLS also etcd_client_cacert, etcd_client_cert and etcd_client_key";
+                "set etcd_endpoint, with TLS also etcd_client_cacert, etcd_client_cert and etcd_client_key";
         };
     }
 

@@ -9,8 +9,7 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.certificates}. */
 public record CertificateExpiryArguments(
-        @Doc("Report certificates that expire within this time.")
-                @DefaultValue("30d")
-                @ExampleValue("90d")
-                Duration within,
+        @Doc("Report certificates that expire within this time.") @DefaultValue("30d") @ExampleValue("90d")
+        Duration within,
+
         @FlattenedRecord MemberAccess access) {}

@@ -28,8 +28,8 @@ public final class CertificateExpiryModule
     @Override
     public ObservationMethod<State> observe(ModuleCall<CertificateExpiryArguments> call) {
         CertificateExpiryArguments args = call.args();
-        return new ObservationMethod.Direct<>(host ->
-                new State(CertificateExpiryCheck.expiring(host, args.access(), args.within())));
+        return new ObservationMethod.Direct<>(
+                host -> new State(CertificateExpiryCheck.expiring(host, args.access(), args.within())));
     }
 
     @Override
@@ -39,6 +39,8 @@ public final class CertificateExpiryModule
 
     @Override
     public Value.MapValue result(State state, ModuleCall<CertificateExpiryArguments> call) {
-        return new ResultBuilder().put("ending", String.join("; ", state.ending)).fields();
+        return new ResultBuilder()
+                .put("ending", String.join("; ", state.ending))
+                .fields();
     }
 }

@@ -55,11 +55,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
      *
      * @param deadline the timeout for each member's hash
      */
-    public static void compare(
-            HostAccess host,
-            MemberAccessByHost connections,
-            ClusterState cluster,
-            Duration deadline)
+    public static void compare(HostAccess host, MemberAccessByHost connections, ClusterState cluster, Duration deadline)
             throws Failure, InterruptedException {
         host.reportProgress("comparing the data of the members");
         Poller.until(
@@ -75,11 +71,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
      *
      * @param deadline the timeout for each member's hash
      */
-    static DataComparison at(
-            HostAccess host,
-            MemberAccessByHost connections,
-            ClusterState cluster,
-            Duration deadline)
+    static DataComparison at(HostAccess host, MemberAccessByHost connections, ClusterState cluster, Duration deadline)
             throws Failure, InterruptedException {
         for (int tries = 1; ; tries++) {
             long begin = System.nanoTime();
@@ -104,21 +96,15 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     }
 
     private static DataComparison once(
-            HostAccess host,
-            MemberAccessByHost connections,
-            ClusterState cluster,
-            Duration deadline)
+            HostAccess host, MemberAccessByHost connections, ClusterState cluster, Duration deadline)
             throws Failure, InterruptedException {
         List<HostAccess> all = leaderLast(cluster, cluster.voters(host.partitionHosts()));
         // Every member has this revision once it has answered a linearizable read.
-        List<Long> revisions =
-                Parallel.all(
-                        all,
-                        h -> {
-                            try (EtcdClient rpc = MemberConnector.open(h, connections)) {
-                                return rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
-                            }
-                        });
+        List<Long> revisions = Parallel.all(all, h -> {
+            try (EtcdClient rpc = MemberConnector.open(h, connections)) {
+                return rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
+            }
+        });
         long revision = revisions.stream().mapToLong(Long::longValue).min().orElse(0);
         return at(revision, all, connections, cluster, deadline);
     }
@@ -136,7 +122,8 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
         List<DataHash> hashes = new ArrayList<>();
         for (HostAccess member : all) {
             Optional<DataHash> hash = hash(member, connections, revision, deadline);
-            if (revision != NEWEST && hash.filter(h -> h.compactRevision() < revision).isEmpty()) {
+            if (revision != NEWEST
+                    && hash.filter(h -> h.compactRevision() < revision).isEmpty()) {
                 return at(NEWEST, all, connections, cluster, deadline);
             } else if (hash.isEmpty()) {
                 return new DataComparison(List.of(compacted(member.name())), revision, 0);
@@ -150,9 +137,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
         }
         long hashed = revision == NEWEST ? hashes.getFirst().revision() : revision;
         List<String> names = all.stream().map(HostAccess::name).toList();
-        failIfAny(
-                "the members do not hold the same data",
-                differences(cluster, names, hashes, hashed));
+        failIfAny("the members do not hold the same data", differences(cluster, names, hashes, hashed));
         try (EtcdClient rpc = MemberConnector.open(all.getFirst(), connections)) {
             return new DataComparison(List.of(), hashed, rpc.countKeys());
         }
@@ -173,17 +158,13 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     }
 
     /** The reason why two hashes cannot be compared; pure. */
-    static Optional<ClusterProblem> incomparable(
-            String host, DataHash hash, DataHash first, boolean newest) {
+    static Optional<ClusterProblem> incomparable(String host, DataHash hash, DataHash first, boolean newest) {
         if (hash.compactRevision() != first.compactRevision()) {
             return Optional.of(compacted(host));
         }
         return newest && hash.revision() != first.revision()
-                ? Optional.of(
-                        new ClusterProblem(
-                                host,
-                                "it received writes during the comparison",
-                                "wait: the comparison is retried"))
+                ? Optional.of(new ClusterProblem(
+                        host, "it received writes during the comparison", "wait: the comparison is retried"))
                 : Optional.empty();
     }
 
@@ -191,15 +172,14 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     private static List<HostAccess> leaderLast(ClusterState cluster, List<HostAccess> hosts) {
         Optional<String> leader = cluster.leader().map(MemberReport::host);
         return hosts.stream()
-                .sorted(Comparator.comparing(h -> leader.filter(h.name()::equals).isPresent()))
+                .sorted(Comparator.comparing(
+                        h -> leader.filter(h.name()::equals).isPresent()))
                 .toList();
     }
 
     private static ClusterProblem compacted(String host) {
         return new ClusterProblem(
-                host,
-                "it compacted its data during the comparison",
-                "wait: the comparison is retried");
+                host, "it compacted its data during the comparison", "wait: the comparison is retried");
     }
 
     /** Fails if the revision is lower than before, which means that writes were lost; pure. */
@@ -208,14 +188,10 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                 "writes are lost",
                 revision >= before
                         ? List.of()
-                        : List.of(
-                                new ClusterProblem(
-                                        "the cluster",
-                                        "its data is at revision "
-                                                + revision
-                                                + ", but was at "
-                                                + before,
-                                        "compare with the snapshot before continuing")));
+                        : List.of(new ClusterProblem(
+                                "the cluster",
+                                "its data is at revision " + revision + ", but was at " + before,
+                                "compare with the snapshot before continuing")));
     }
 
     private static void failIfAny(String what, List<ClusterProblem> problems) throws Failure {
@@ -230,23 +206,20 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     static List<ClusterProblem> differences(
             ClusterState cluster, List<String> hosts, List<DataHash> hashes, long revision) {
         List<Integer> data = hashes.stream().map(DataHash::hash).toList();
-        int commonest =
-                Collections.max(
-                        data, Comparator.comparingInt(hash -> Collections.frequency(data, hash)));
+        int commonest = Collections.max(data, Comparator.comparingInt(hash -> Collections.frequency(data, hash)));
         boolean majority = Collections.frequency(data, commonest) > data.size() / 2;
         List<ClusterProblem> found = new ArrayList<>();
         for (int i = 0; i < data.size(); i++) {
             if (data.get(i) != commonest) {
-                found.add(
-                        new ClusterProblem(
-                                hosts.get(i),
-                                "its data differs from that of "
-                                        + hosts.get(data.indexOf(commonest))
-                                        + " at revision "
-                                        + revision,
-                                majority
-                                        ? ClusterHealthCheck.replaceHelp(cluster, "ID")
-                                        : "find out which member is right, and replace the others"));
+                found.add(new ClusterProblem(
+                        hosts.get(i),
+                        "its data differs from that of "
+                                + hosts.get(data.indexOf(commonest))
+                                + " at revision "
+                                + revision,
+                        majority
+                                ? ClusterHealthCheck.replaceHelp(cluster, "ID")
+                                : "find out which member is right, and replace the others"));
             }
         }
         return found;

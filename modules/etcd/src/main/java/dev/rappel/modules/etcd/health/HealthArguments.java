@@ -9,24 +9,27 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.health}. */
 public record HealthArguments(
-        @Doc(
-                        "How long to wait for the cluster to become healthy. With `0s`, any problem fails the run and blocks the plan, except that an election gets 10 seconds to finish. With a timeout, and without `quorum`, each voter must also accept and open new peer connections.")
-                @DefaultValue("0s")
-                @ExampleValue("60s")
-                Duration timeout,
-        @Doc(
-                        "Require only a healthy quorum and ignore members that do not answer; for playbooks that bring them back.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean quorum,
-        @Doc(
-                        "Ignore alarms, so that members can be restarted with the change that fixes them, such as a larger quota. A CORRUPT alarm always blocks, because no restart fixes it.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean allowAlarms,
-        @Doc(
-                        "Ignore hosts without a member of the cluster, such as hosts about to join or just removed.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean spareHosts,
+        @Doc("How long to wait for the cluster to become healthy. With `0s`, any problem fails the run and blocks"
+                + " the plan, except that an election gets 10 seconds to finish. With a timeout, and without"
+                + " `quorum`, each voter must also accept and open new peer connections.")
+        @DefaultValue("0s")
+        @ExampleValue("60s")
+        Duration timeout,
+
+        @Doc("Require only a healthy quorum and ignore members that do not answer; for playbooks that bring them back.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean quorum,
+
+        @Doc("Ignore alarms, so that members can be restarted with the change that fixes them, such as a larger"
+                + " quota. A CORRUPT alarm always blocks, because no restart fixes it.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean allowAlarms,
+
+        @Doc("Ignore hosts without a member of the cluster, such as hosts about to join or just removed.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean spareHosts,
+
         @FlattenedRecord MemberAccess access) {}

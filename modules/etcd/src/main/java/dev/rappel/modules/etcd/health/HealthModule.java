@@ -55,8 +55,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
      * @param keys the number of keys; -1 if they could not be counted
      * @param pending whether a downgrade is enabled that no member reports, as with 3.5
      */
-    public record State(
-            ClusterState cluster, List<ClusterProblem> problems, long keys, boolean pending) {
+    public record State(ClusterState cluster, List<ClusterProblem> problems, long keys, boolean pending) {
         public State {
             problems = List.copyOf(problems);
         }
@@ -79,8 +78,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                     cluster,
                     problems,
                     keys(host, call, cluster),
-                    PendingDowngradeProbe.pending(host, connections(call), cluster)
-                            == DowngradeStatus.ON);
+                    PendingDowngradeProbe.pending(host, connections(call), cluster) == DowngradeStatus.ON);
         });
     }
 
@@ -92,13 +90,9 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(ELECTION_TIMEOUT);
         ClusterState cluster = ClusterQuery.at(host, connections(call));
-        while (call.args().timeout().isZero()
-                && ClusterHealthCheck.isElecting(cluster)
-                && !countdown.isOver()) {
+        while (call.args().timeout().isZero() && ClusterHealthCheck.isElecting(cluster) && !countdown.isOver()) {
             host.reportProgress(
-                    "waiting up to "
-                            + ELECTION_TIMEOUT.toSeconds()
-                            + "s for the members to agree on a leader");
+                    "waiting up to " + ELECTION_TIMEOUT.toSeconds() + "s for the members to agree on a leader");
             host.pause(ELECTION_POLL_INTERVAL);
             cluster = ClusterQuery.at(host, connections(call));
         }
@@ -114,18 +108,15 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
      * quorum}, unresponsive members count only if the quorum is lost.
      */
     static List<ClusterProblem> findings(ClusterState cluster, HealthArguments args) {
-        List<ClusterProblem> findings =
-                args.quorum() && cluster.hasQuorum()
-                        ? ClusterHealthCheck.ofAnswered(cluster)
-                        : ClusterHealthCheck.findings(cluster);
+        List<ClusterProblem> findings = args.quorum() && cluster.hasQuorum()
+                ? ClusterHealthCheck.ofAnswered(cluster)
+                : ClusterHealthCheck.findings(cluster);
         List<ClusterProblem> alarms =
-                args.allowAlarms()
-                        ? ClusterHealthCheck.alarms(cluster, a -> !a.isCorrupt())
-                        : List.of();
-        List<ClusterProblem> spare =
-                args.spareHosts() ? ClusterHealthCheck.nonMemberHosts(cluster) : List.of();
-        List<ClusterProblem> problems =
-                findings.stream().filter(f -> !alarms.contains(f) && !spare.contains(f)).toList();
+                args.allowAlarms() ? ClusterHealthCheck.alarms(cluster, a -> !a.isCorrupt()) : List.of();
+        List<ClusterProblem> spare = args.spareHosts() ? ClusterHealthCheck.nonMemberHosts(cluster) : List.of();
+        List<ClusterProblem> problems = findings.stream()
+                .filter(f -> !alarms.contains(f) && !spare.contains(f))
+                .toList();
         return problems.isEmpty()
                 ? problems
                 : Stream.concat(ClusterHealthCheck.serving(cluster).stream(), problems.stream())
@@ -146,8 +137,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 : findings;
     }
 
-    private static long keys(
-            HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
+    private static long keys(HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
         HostAccess voter = cluster.voters(host.partitionHosts()).getFirst();
         try (EtcdClient rpc = MemberConnector.open(voter, connections(call))) {
@@ -163,27 +153,23 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
         }
         if (call.args().timeout().isZero()) {
             return new Change.Blocked<>(
-                    ClusterProblem.seen(findings),
-                    ClusterProblem.help(findings),
-                    Change.Lifted.BY_ACTS);
+                    ClusterProblem.seen(findings), ClusterProblem.help(findings), Change.Lifted.BY_ACTS);
         }
-        return new Change.Some<>(
-                List.of(Act.quiet(Act.Kind.CHECK, "cluster", "healthy")), state, ALL_RESULTS);
+        return new Change.Some<>(List.of(Act.quiet(Act.Kind.CHECK, "cluster", "healthy")), state, ALL_RESULTS);
     }
 
-    private static final Set<String> ALL_RESULTS =
-            Set.of(
-                    "members",
-                    "voters",
-                    "ids",
-                    "leader",
-                    "oldest",
-                    "newest",
-                    "minor",
-                    "downgrade",
-                    "alarms",
-                    "revision",
-                    "keys");
+    private static final Set<String> ALL_RESULTS = Set.of(
+            "members",
+            "voters",
+            "ids",
+            "leader",
+            "oldest",
+            "newest",
+            "minor",
+            "downgrade",
+            "alarms",
+            "revision",
+            "keys");
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<HealthArguments> call, Act act)
@@ -205,42 +191,39 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
         result.put("voters", new Value.Int(cluster.voters().size()));
         result.put(
                 "ids",
-                new Value.Text(
-                        cluster.listed().stream()
-                                .map(l -> MemberStatus.hex(l.id()))
-                                .sorted()
-                                .collect(Collectors.joining(","))));
-        result.put("leader", new Value.Text(cluster.leader().map(MemberReport::host).orElse("")));
-        List<VersionNumber> versions =
-                cluster.answered().stream()
-                        .flatMap(a -> VersionNumber.parse(a.status().version()).stream())
+                new Value.Text(cluster.listed().stream()
+                        .map(l -> MemberStatus.hex(l.id()))
                         .sorted()
-                        .toList();
+                        .collect(Collectors.joining(","))));
+        result.put(
+                "leader",
+                new Value.Text(cluster.leader().map(MemberReport::host).orElse("")));
+        List<VersionNumber> versions = cluster.answered().stream()
+                .flatMap(a -> VersionNumber.parse(a.status().version()).stream())
+                .sorted()
+                .toList();
         if (!versions.isEmpty()) {
             result.put("oldest", versions.getFirst());
             result.put("newest", versions.getLast());
-            result.put("minor", new Value.Text(MinorVersion.of(versions.getLast()).toString()));
+            result.put(
+                    "minor", new Value.Text(MinorVersion.of(versions.getLast()).toString()));
         }
         result.put(
                 "downgrade",
-                new Value.Bool(
-                        state.pending
-                                || cluster.answered().stream()
-                                        .flatMap(a -> a.status().downgrade().stream())
-                                        .anyMatch(MemberStatus.Downgrade::enabled)));
+                new Value.Bool(state.pending
+                        || cluster.answered().stream()
+                                .flatMap(a -> a.status().downgrade().stream())
+                                .anyMatch(MemberStatus.Downgrade::enabled)));
         result.put(
                 "alarms",
                 new Value.Text(
-                        cluster.alarms().stream()
-                                .map(MemberAlarm::toString)
-                                .collect(Collectors.joining(","))));
+                        cluster.alarms().stream().map(MemberAlarm::toString).collect(Collectors.joining(","))));
         result.put(
                 "revision",
-                new Value.Int(
-                        cluster.answered().stream()
-                                .mapToLong(a -> a.status().revision())
-                                .max()
-                                .orElse(0)));
+                new Value.Int(cluster.answered().stream()
+                        .mapToLong(a -> a.status().revision())
+                        .max()
+                        .orElse(0)));
         result.put("keys", new Value.Int(state.keys));
         return new Value.MapValue(result);
     }

@@ -8,9 +8,9 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 
 /** Arguments of {@code etcd.member}. */
 public record MemberFactsArguments(
-        @Doc(
-                        "If `false`, an unresponsive member does not fail the run; check the fact `etcd.answers`.")
-                @DefaultValue("true")
-                @ExampleValue("false")
-                boolean mustAnswer,
+        @Doc("If `false`, an unresponsive member does not fail the run; check the fact `etcd.answers`.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean mustAnswer,
+
         @FlattenedRecord MemberAccess access) {}

@@ -18,8 +18,7 @@ import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Optional;
 
 /** The status of a member, as facts about its host. */
-public final class MemberFactsModule
-        implements Module<MemberFactsArguments, MemberFactsModule.State> {
+public final class MemberFactsModule implements Module<MemberFactsArguments, MemberFactsModule.State> {
     /**
      * @param status empty if the member does not answer
      * @param clusterVersion the cluster version that the members have agreed on
@@ -56,8 +55,7 @@ public final class MemberFactsModule
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<MemberFactsArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<MemberFactsArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
     }
 
@@ -68,12 +66,9 @@ public final class MemberFactsModule
 
     @Override
     public Value.MapValue facts(State state) {
-        ResultBuilder facts =
-                new ResultBuilder()
-                        .put("etcd.answers", state.status.isPresent())
-                        .put(
-                                "etcd.is_leader",
-                                state.status.filter(MemberStatus::leads).isPresent());
+        ResultBuilder facts = new ResultBuilder()
+                .put("etcd.answers", state.status.isPresent())
+                .put("etcd.is_leader", state.status.filter(MemberStatus::leads).isPresent());
         state.status.ifPresent(status -> addFacts(status, state.clusterVersion, facts));
         return facts.fields();
     }
@@ -84,9 +79,7 @@ public final class MemberFactsModule
                 .put("etcd.is_learner", status.learner());
         VersionNumber.parse(status.version()).ifPresent(v -> facts.put("etcd.version", v));
         VersionNumber.parse(clusterVersion).ifPresent(v -> facts.put("etcd.cluster_version", v));
-        status.storage()
-                .flatMap(VersionNumber::parse)
-                .ifPresent(v -> facts.put("etcd.storage_version", v));
+        status.storage().flatMap(VersionNumber::parse).ifPresent(v -> facts.put("etcd.storage_version", v));
         facts.put("etcd.revision", status.revision()).put("etcd.db_size", status.dbSize());
     }
 }

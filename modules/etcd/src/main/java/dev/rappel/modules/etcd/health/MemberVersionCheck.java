@@ -21,42 +21,29 @@ final class MemberVersionCheck {
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
             Optional<VersionNumber> runs = VersionNumber.parse(status.version());
-            boolean same =
-                    runs.filter(v ->
-                                    wanted.parts().size() < 3
-                                            ? MinorVersion.of(v).equals(minor)
-                                            : v.equals(wanted))
-                            .isPresent();
+            boolean same = runs.filter(
+                            v -> wanted.parts().size() < 3 ? MinorVersion.of(v).equals(minor) : v.equals(wanted))
+                    .isPresent();
             if (!same) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "it runs " + status.version() + ", not " + wanted,
-                                "install etcd " + wanted));
+                found.add(new ClusterProblem(
+                        a.host(), "it runs " + status.version() + ", not " + wanted, "install etcd " + wanted));
             }
             if (MinorVersion.parse(a.clusterVersion()).filter(minor::equals).isEmpty()) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "it reports cluster version " + a.clusterVersion(),
-                                "wait: the leader checks the members' versions every few seconds"));
+                found.add(new ClusterProblem(
+                        a.host(),
+                        "it reports cluster version " + a.clusterVersion(),
+                        "wait: the leader checks the members' versions every few seconds"));
             }
             if (status.storage()
                     .flatMap(MinorVersion::parse)
                     .filter(s -> !s.equals(minor))
                     .isPresent()) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "its storage version is " + status.storage().get(),
-                                "wait"));
+                found.add(new ClusterProblem(
+                        a.host(), "its storage version is " + status.storage().get(), "wait"));
             }
             if (status.downgrade().filter(MemberStatus.Downgrade::enabled).isPresent()) {
-                found.add(
-                        new ClusterProblem(
-                                a.host(),
-                                "a downgrade is still enabled",
-                                "finish or cancel it: etcd.downgrade"));
+                found.add(new ClusterProblem(
+                        a.host(), "a downgrade is still enabled", "finish or cancel it: etcd.downgrade"));
             }
         }
         return found;
@@ -64,17 +51,15 @@ final class MemberVersionCheck {
 
     /** Reports a problem if the member ids differ from the earlier ones. */
     static List<ClusterProblem> others(ClusterState state, String before) {
-        String now =
-                state.listed().stream()
-                        .map(l -> MemberStatus.hex(l.id()))
-                        .sorted()
-                        .collect(Collectors.joining(","));
+        String now = state.listed().stream()
+                .map(l -> MemberStatus.hex(l.id()))
+                .sorted()
+                .collect(Collectors.joining(","));
         return now.equals(before)
                 ? List.of()
-                : List.of(
-                        new ClusterProblem(
-                                "the cluster",
-                                "its members are " + now + ", but were " + before,
-                                "find out who added or removed one"));
+                : List.of(new ClusterProblem(
+                        "the cluster",
+                        "its members are " + now + ", but were " + before,
+                        "find out who added or removed one"));
     }
 }

@@ -27,8 +27,7 @@ public final class Poller {
      * @param pause the interval between polls
      * @param timeoutMessage the failure message if problems remain at the timeout
      */
-    public static void until(
-            HostAccess host, Duration timeout, Duration pause, String timeoutMessage, Probe probe)
+    public static void until(HostAccess host, Duration timeout, Duration pause, String timeoutMessage, Probe probe)
             throws Failure, InterruptedException {
         until(host, timeout, () -> host.pause(pause), timeoutMessage, probe);
     }
@@ -37,8 +36,7 @@ public final class Poller {
      * @param rest waits between polls
      * @param timeoutMessage the failure message if problems remain at the timeout
      */
-    public static void until(
-            HostAccess host, Duration timeout, Sleeper rest, String timeoutMessage, Probe probe)
+    public static void until(HostAccess host, Duration timeout, Sleeper rest, String timeoutMessage, Probe probe)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(timeout);
         while (true) {

@@ -12,29 +12,33 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.verify}. */
 public record VerifyArguments(
-        @Doc("The version that every member must run: a full version or a minor version.")
-                @ExampleValue("3.6.14")
-                VersionNumber version,
-        @Doc(
-                        "The earlier revision, as returned by etcd.health. Every write increases it, so a lower revision means lost writes.")
-                @DefaultValue("0")
-                @ExampleValue("48211")
-                long revision,
-        @Doc(
-                        "The earlier number of keys. A lower count is reported but does not fail, because keys are deleted and expire in a live cluster.")
-                @DefaultValue("0")
-                @ExampleValue("10000")
-                long keys,
-        @Doc(
-                        "The exact set of expected members: comma-separated hexadecimal ids, as returned by etcd.health.")
-                @ExampleValue("\"{{health.ids}}\"")
-                Optional<String> members,
+        @Doc("The version that every member must run: a full version or a minor version.") @ExampleValue("3.6.14")
+        VersionNumber version,
+
+        @Doc("The earlier revision, as returned by etcd.health. Every write increases it, so a lower revision means"
+                + " lost writes.")
+        @DefaultValue("0")
+        @ExampleValue("48211")
+        long revision,
+
+        @Doc("The earlier number of keys. A lower count is reported but does not fail, because keys are deleted and"
+                + " expire in a live cluster.")
+        @DefaultValue("0")
+        @ExampleValue("10000")
+        long keys,
+
+        @Doc("The exact set of expected members: comma-separated hexadecimal ids, as returned by etcd.health.")
+        @ExampleValue("\"{{health.ids}}\"")
+        Optional<String> members,
+
         @Doc("How long to wait for all checks to pass.") @DefaultValue("60s") @ExampleValue("2m")
-                Duration timeout,
-        @Doc(
-                        "How long each member may take to hash its data: seconds for a few gigabytes in memory, minutes from a slow disk. A member applies no writes meanwhile, so members hash one at a time, leader last.")
-                @DefaultFromVariable("etcd_hash_timeout")
-                @DefaultValue("10m")
-                @ExampleValue("30m")
-                Duration hashTimeout,
+        Duration timeout,
+
+        @Doc("How long each member may take to hash its data: seconds for a few gigabytes in memory, minutes from a"
+                + " slow disk. A member applies no writes meanwhile, so members hash one at a time, leader last.")
+        @DefaultFromVariable("etcd_hash_timeout")
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration hashTimeout,
+
         @FlattenedRecord MemberAccess access) {}

@@ -62,8 +62,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         ClusterState cluster = ClusterQuery.at(host, connections);
         List<ClusterProblem> findings = new ArrayList<>(ClusterHealthCheck.findings(cluster));
         findings.addAll(MemberVersionCheck.findings(cluster, args.version()));
-        args.members()
-                .ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
+        args.members().ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
         if (findings.isEmpty()) {
             findings.addAll(PeerConnections.isolatedVoters(host, connections, cluster));
         }
@@ -82,13 +81,10 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             return new Change.None<>();
         }
         return new Change.Some<>(
-                List.of(
-                        Act.quiet(
-                                Act.Kind.CHECK,
-                                "cluster",
-                                "at "
-                                        + call.args().version()
-                                        + ", healthy, data identical on all members")),
+                List.of(Act.quiet(
+                        Act.Kind.CHECK,
+                        "cluster",
+                        "at " + call.args().version() + ", healthy, data identical on all members")),
                 state,
                 Set.of(KEYS));
     }
@@ -98,16 +94,11 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
         AtomicLong keys = new AtomicLong();
-        Poller.until(
-                host,
-                args.timeout(),
-                POLL_INTERVAL,
-                "the cluster is not at " + args.version(),
-                () -> {
-                    State now = inspect(host, call);
-                    keys.set(now.keys());
-                    return now.findings();
-                });
+        Poller.until(host, args.timeout(), POLL_INTERVAL, "the cluster is not at " + args.version(), () -> {
+            State now = inspect(host, call);
+            keys.set(now.keys());
+            return now.findings();
+        });
         return new ResultBuilder().put(KEYS, keys.get()).fields();
     }
 
@@ -119,14 +110,12 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
     public Optional<Message> message(State state, ModuleCall<VerifyArguments> call) {
         long before = call.args().keys();
         return state.findings.isEmpty() && state.keys < before
-                ? Optional.of(
-                        new Message(
-                                new Value.Text(
-                                        state.keys
-                                                + " keys, down from "
-                                                + before
-                                                + ": the others were deleted or have expired; no write was lost"),
-                                0))
+                ? Optional.of(new Message(
+                        new Value.Text(state.keys
+                                + " keys, down from "
+                                + before
+                                + ": the others were deleted or have expired; no write was lost"),
+                        0))
                 : Optional.empty();
     }
 

@@ -9,7 +9,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 /** Arguments of {@code etcd.clean_up}. */
 public record CleanUpArguments(
         @Doc("The systemd unit of etcd, used to locate the binaries and the configuration.")
-                @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
-                @DefaultValue("etcd")
-                @ExampleValue("etcd-main")
-                String unit) {}
+        @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
+        @DefaultValue("etcd")
+        @ExampleValue("etcd-main")
+        String unit) {}

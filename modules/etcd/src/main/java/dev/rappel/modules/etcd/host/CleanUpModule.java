@@ -48,38 +48,24 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         }
     }
 
-    static final ModuleSpec<CleanUpArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.clean_up",
-                            CleanUpArguments.class,
-                            """
-                            Removes what earlier etcd changes left on the host: backups of binaries, staged \
-                            releases, backups of configuration files and certificates, data that a restore \
-                            staged or replaced, data of a removed member, and temporary files of interrupted \
-                            runs. Rollbacks need these files, so clean up only once the change is final.\
-                            """,
-                            """
-                            - name: Remove what earlier changes left
-                              etcd.clean_up:
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "size",
-                                    ValueType.Simple.INT,
-                                    "The size of the remaining leftovers, in bytes."));
+    static final ModuleSpec<CleanUpArguments> SPEC = ModuleSpec.of("etcd.clean_up", CleanUpArguments.class, """
+        Removes what earlier etcd changes left on the host: backups of binaries, staged \
+        releases, backups of configuration files and certificates, data that a restore \
+        staged or replaced, data of a removed member, and temporary files of interrupted \
+        runs. Rollbacks need these files, so clean up only once the change is final.\
+        """, """
+        - name: Remove what earlier changes left
+          etcd.clean_up:
+          become: true
+        """)
+            .results(
+                    new DeclaredOutput("size", ValueType.Simple.INT, "The size of the remaining leftovers, in bytes."));
 
-    private static final List<String> TLS_FILE_OPTIONS =
-            Stream.of("", "peer-")
-                    .flatMap(side ->
-                            Stream.of(
-                                            "trusted-ca-file",
-                                            "cert-file",
-                                            "key-file",
-                                            "client-cert-file",
-                                            "client-key-file")
-                                    .map(side::concat))
-                    .toList();
+    private static final List<String> TLS_FILE_OPTIONS = Stream.of("", "peer-")
+            .flatMap(
+                    side -> Stream.of("trusted-ca-file", "cert-file", "key-file", "client-cert-file", "client-key-file")
+                            .map(side::concat))
+            .toList();
 
     private final MemberDiscovery discovery;
 
@@ -101,8 +87,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         });
     }
 
-    static List<Leftover> leftovers(HostAccess host, DiscoveredMember member)
-            throws Failure, InterruptedException {
+    static List<Leftover> leftovers(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
         List<String> parameters = new ArrayList<>(List.of(member.unit()));
         // Until the member has been restarted, a backup may be the only copy of what it runs with.
         parameters.add(member.runsOldConfig() ? "keep-backups" : "list-backups");
@@ -112,8 +97,8 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         }
         // A kept etcdutl may outlive the installed one, which 3.4 does not have.
         Optional.ofNullable(member.programs().get("etcd"))
-                .ifPresent(etcd ->
-                        parameters.add(Path.of(etcd.path()).resolveSibling("etcdutl").toString()));
+                .ifPresent(etcd -> parameters.add(
+                        Path.of(etcd.path()).resolveSibling("etcdutl").toString()));
         parameters.add("--");
         member.texts().stream().map(FoundText::path).distinct().forEach(parameters::add);
         member.past().stream().map(DiscoveredMember.TranslatedFile::path).forEach(parameters::add);
@@ -128,11 +113,8 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         config.flatMap(c -> c.value("wal-dir"))
                 .filter(path -> path.startsWith("/"))
                 .ifPresent(parameters::add);
-        ScriptResult reply =
-                host.run(
-                        ScriptFactory.reading(
-                                MemberDiscovery.text("leftovers.sh"),
-                                parameters.toArray(String[]::new)));
+        ScriptResult reply = host.run(
+                ScriptFactory.reading(MemberDiscovery.text("leftovers.sh"), parameters.toArray(String[]::new)));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot list the files left by earlier changes")
                     .why(String.join(" ", reply.lastLines()));
@@ -157,22 +139,18 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         }
         if (state.member.runsOldBinary()) {
             return new Change.Blocked<>(
-                    "the member is still running the old binary",
-                    "restart it first: etcd-rolling-restart.yml");
+                    "the member is still running the old binary", "restart it first: etcd-rolling-restart.yml");
         }
         List<Act> acts =
                 // The data of a removed member goes last: a second run recognizes a retired host by
                 // it.
                 state.leftovers.stream()
                         .sorted(Comparator.comparing(Leftover::isRemovedData))
-                        .map(old ->
-                                Act.quiet(
-                                        Act.Kind.REMOVE,
-                                        old.path(),
-                                        QuantityText.size(old.bytes()),
-                                        ScriptFactory.step(
-                                                MemberDiscovery.text("remove-leftover.sh"),
-                                                old.path())))
+                        .map(old -> Act.quiet(
+                                Act.Kind.REMOVE,
+                                old.path(),
+                                QuantityText.size(old.bytes()),
+                                ScriptFactory.step(MemberDiscovery.text("remove-leftover.sh"), old.path())))
                         .toList();
         return new Change.Some<>(acts, new State(state.member, List.of()), Set.of());
     }

@@ -36,22 +36,14 @@ public final class MemberModules {
     public List<ModuleRegistration> modules() {
         return List.of(
                 new ModuleRegistration(
-                        BinaryModule.SPEC,
-                        () -> new BinaryModule(caches().digests(), caches().releases())),
+                        BinaryModule.SPEC, () -> new BinaryModule(caches().digests(), caches().releases())),
                 new ModuleRegistration(
-                        ConfigTranslationModule.SPEC,
-                        () -> new ConfigTranslationModule(caches().digests())),
-                new ModuleRegistration(
-                        MemberRestartModule.SPEC,
-                        () -> new MemberRestartModule(caches().digests())),
-                new ModuleRegistration(
-                        MemberStopModule.SPEC, () -> new MemberStopModule(caches().digests())),
-                new ModuleRegistration(
-                        OptionsModule.SPEC, () -> new OptionsModule(caches().digests())),
-                new ModuleRegistration(
-                        CleanUpModule.SPEC, () -> new CleanUpModule(caches().digests())),
-                new ModuleRegistration(
-                        MemberRebootModule.SPEC, () -> new MemberRebootModule(caches().digests())));
+                        ConfigTranslationModule.SPEC, () -> new ConfigTranslationModule(caches().digests())),
+                new ModuleRegistration(MemberRestartModule.SPEC, () -> new MemberRestartModule(caches().digests())),
+                new ModuleRegistration(MemberStopModule.SPEC, () -> new MemberStopModule(caches().digests())),
+                new ModuleRegistration(OptionsModule.SPEC, () -> new OptionsModule(caches().digests())),
+                new ModuleRegistration(CleanUpModule.SPEC, () -> new CleanUpModule(caches().digests())),
+                new ModuleRegistration(MemberRebootModule.SPEC, () -> new MemberRebootModule(caches().digests())));
     }
 
     /**

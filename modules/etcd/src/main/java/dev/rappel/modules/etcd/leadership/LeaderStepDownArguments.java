@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.leader}. */
 public record LeaderStepDownArguments(
-        @Doc(
-                        "Prefer a new leader that already runs this version, given as a full or minor version.")
-                @ExampleValue("3.6.14")
-                Optional<VersionNumber> toVersion,
+        @Doc("Prefer a new leader that already runs this version, given as a full or minor version.")
+        @ExampleValue("3.6.14")
+        Optional<VersionNumber> toVersion,
+
         @FlattenedRecord MemberAccess access) {}

@@ -21,8 +21,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Transfers leadership away from the member on a host. */
-public final class LeaderStepDownModule
-        implements Module<LeaderStepDownArguments, LeaderStepDownModule.State> {
+public final class LeaderStepDownModule implements Module<LeaderStepDownArguments, LeaderStepDownModule.State> {
     /**
      * The member's role.
      *
@@ -31,27 +30,20 @@ public final class LeaderStepDownModule
      */
     public record State(boolean leads, int others) {}
 
-    public static final ModuleSpec<LeaderStepDownArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.leader",
-                            LeaderStepDownArguments.class,
-                            """
-                            Ensures that this host's member is not the leader. If it is, \
-                            leadership is transferred to the most up-to-date voter, preferring \
-                            one that already runs the wanted version. A cluster's only voter is \
-                            left alone.\
-                            """,
-                            """
-                            - name: Transfer leadership
-                              etcd.leader:
-                                to_version: 3.6.14
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "handed_to",
-                                    ValueType.Simple.TEXT,
-                                    "The host of the new leader; empty if nothing was done."));
+    public static final ModuleSpec<LeaderStepDownArguments> SPEC = ModuleSpec.of(
+                    "etcd.leader", LeaderStepDownArguments.class, """
+                    Ensures that this host's member is not the leader. If it is, \
+                    leadership is transferred to the most up-to-date voter, preferring \
+                    one that already runs the wanted version. A cluster's only voter is \
+                    left alone.\
+                    """, """
+                    - name: Transfer leadership
+                      etcd.leader:
+                        to_version: 3.6.14
+                      become: true
+                    """)
+            .results(new DeclaredOutput(
+                    "handed_to", ValueType.Simple.TEXT, "The host of the new leader; empty if nothing was done."));
 
     @Override
     public ModuleSpec<LeaderStepDownArguments> spec() {
@@ -63,13 +55,11 @@ public final class LeaderStepDownModule
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
                 MemberStatus status = rpc.status();
-                int others =
-                        status.leads()
-                                ? (int)
-                                        rpc.members().stream()
-                                                .filter(m -> !m.learner() && m.id() != status.id())
-                                                .count()
-                                : 0;
+                int others = status.leads()
+                        ? (int) rpc.members().stream()
+                                .filter(m -> !m.learner() && m.id() != status.id())
+                                .count()
+                        : 0;
                 return new State(status.leads(), others);
             }
         });
@@ -93,13 +83,13 @@ public final class LeaderStepDownModule
                         MemberAccessByHost.of(call, LeaderStepDownArguments::access),
                         call.args().toVersion())
                 .from(host)
-                .map(successor -> new ResultBuilder().put("handed_to", successor).fields())
+                .map(successor ->
+                        new ResultBuilder().put("handed_to", successor).fields())
                 .orElseGet(ModuleCall::nothing);
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<LeaderStepDownArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<LeaderStepDownArguments> call, Change.Some<State> change) {
         return new Undo.Nothing(); // it does not matter which member leads
     }
 

@@ -36,8 +36,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
     /** The maximum number of transfers when leadership keeps returning. */
     private static final int MAX_ATTEMPTS = 3;
 
-    private static final String STATUS_HELP =
-            "check the cluster: etcdctl endpoint status --cluster";
+    private static final String STATUS_HELP = "check the cluster: etcdctl endpoint status --cluster";
 
     private record Transfer() implements Effect {}
 
@@ -47,7 +46,8 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                         Act.Kind.CHANGE,
                         SUBJECT,
                         "transfer to another voter"
-                                + wanted.map(v -> ", preferably one already on " + v).orElse(""))
+                                + wanted.map(v -> ", preferably one already on " + v)
+                                        .orElse(""))
                 .having(List.of(new Transfer(), Approval.FOLLOWS_ROLE));
     }
 
@@ -70,17 +70,17 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
             if (leader.isEmpty()) {
                 return Optional.empty(); // leadership has already moved
             }
-            MemberReport.Answered successor =
-                    chooseSuccessor(state, host.name(), wanted)
-                            .orElseThrow(() ->
-                                    Failure.of(
-                                                    Failure.Kind.REFUSED,
-                                                    "leadership stays on " + host.name())
-                                            .why("no other voter is healthy")
-                                            .help("start the other members first"));
+            MemberReport.Answered successor = chooseSuccessor(state, host.name(), wanted)
+                    .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "leadership stays on " + host.name())
+                            .why("no other voter is healthy")
+                            .help("start the other members first"));
             host.reportProgress("leadership " + host.name() + " → " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-                if (tryTransfer(host, rpc, successor.status().id(), leader.get().status().raftTerm())) {
+                if (tryTransfer(
+                        host,
+                        rpc,
+                        successor.status().id(),
+                        leader.get().status().raftTerm())) {
                     return Optional.of(successor.host());
                 }
             } catch (Failure refused) {
@@ -103,10 +103,9 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
      */
     static boolean tryTransfer(HostAccess host, EtcdClient rpc, long successor, long term)
             throws Failure, InterruptedException {
-        Failure failure =
-                Failure.of(Failure.Kind.FAILED, "leadership did not leave " + host.name())
-                        .why("still the leader after " + TRANSFER_TIMEOUT.toSeconds() + " s")
-                        .help(STATUS_HELP);
+        Failure failure = Failure.of(Failure.Kind.FAILED, "leadership did not leave " + host.name())
+                .why("still the leader after " + TRANSFER_TIMEOUT.toSeconds() + " s")
+                .help(STATUS_HELP);
         Duration timeout = TRANSFER_TIMEOUT;
         try {
             rpc.moveLeader(successor);
@@ -158,23 +157,20 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
      */
     static Optional<MemberReport.Answered> chooseSuccessor(
             ClusterState state, String leader, Optional<VersionNumber> wanted) {
-        Comparator<MemberReport.Answered> best =
-                Comparator.comparing((MemberReport.Answered a) ->
-                        wanted.filter(w -> isOf(a.status().version(), w)).isPresent());
+        Comparator<MemberReport.Answered> best = Comparator.comparing((MemberReport.Answered a) ->
+                wanted.filter(w -> isOf(a.status().version(), w)).isPresent());
         return state.answered().stream()
-                .filter(a -> !a.host().equals(leader) && a.isHealthy() && !a.status().learner())
                 .filter(a ->
-                        !state.alarms()
-                                .contains(new MemberAlarm(a.status().id(), MemberAlarm.CORRUPT)))
+                        !a.host().equals(leader) && a.isHealthy() && !a.status().learner())
+                .filter(a -> !state.alarms().contains(new MemberAlarm(a.status().id(), MemberAlarm.CORRUPT)))
                 .max(best.thenComparingLong(a -> a.status().raftApplied()));
     }
 
     private static boolean isOf(String running, VersionNumber wanted) {
         return VersionNumber.parse(running)
-                .filter(v ->
-                        wanted.parts().size() < 3
-                                ? v.major() == wanted.major() && v.minor() == wanted.minor()
-                                : v.equals(wanted))
+                .filter(v -> wanted.parts().size() < 3
+                        ? v.major() == wanted.major() && v.minor() == wanted.minor()
+                        : v.equals(wanted))
                 .isPresent();
     }
 }

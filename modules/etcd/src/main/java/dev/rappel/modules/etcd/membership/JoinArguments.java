@@ -16,30 +16,35 @@ import java.util.Set;
 
 /** Arguments of {@code etcd.join}. */
 public record JoinArguments(
-        @Doc(
-                        "Directory with the certificates and keys of new members, laid out as for `etcd.renewal_preflight`: one subdirectory per host, with the file names used on the host.")
-                @DefaultFromVariable("etcd_certificates")
-                @ExampleValue("certificates")
-                Optional<Path> certificates,
-        @Doc(
-                        "The DNS name or IP address at which peers and clients reach the new member. Defaults to the source address of its host's route to them.")
-                @DefaultFromVariable("etcd_address")
-                @ExampleValue("10.0.0.14")
-                Optional<String> address,
+        @Doc("Directory with the certificates and keys of new members, laid out as for `etcd.renewal_preflight`:"
+                + " one subdirectory per host, with the file names used on the host.")
+        @DefaultFromVariable("etcd_certificates")
+        @ExampleValue("certificates")
+        Optional<Path> certificates,
+
+        @Doc("The DNS name or IP address at which peers and clients reach the new member. Defaults to the source"
+                + " address of its host's route to them.")
+        @DefaultFromVariable("etcd_address")
+        @ExampleValue("10.0.0.14")
+        Optional<String> address,
+
         @Doc("Members to be removed, as for `etcd.leave`; their hosts do not join.")
-                @DefaultFromVariable(RemovalArguments.VARIABLE)
-                @ExampleValue("etcd2")
-                Optional<String> leaving,
+        @DefaultFromVariable(RemovalArguments.VARIABLE)
+        @ExampleValue("etcd2")
+        Optional<String> leaving,
+
         @Doc("How long the learner may take to catch up before it is promoted.")
-                @DefaultFromVariable("etcd_join_timeout")
-                @DefaultValue("30m")
-                @ExampleValue("2h")
-                Duration timeout,
-        @Doc(
-                        "How long the new member may take to start. Defaults to 3 minutes, or 3 minutes per gigabyte of data, which it must receive before it serves.")
-                @DefaultFromVariable("etcd_start_deadline")
-                @ExampleValue("15m")
-                Optional<Duration> deadline,
+        @DefaultFromVariable("etcd_join_timeout")
+        @DefaultValue("30m")
+        @ExampleValue("2h")
+        Duration timeout,
+
+        @Doc("How long the new member may take to start. Defaults to 3 minutes, or 3 minutes per gigabyte of data,"
+                + " which it must receive before it serves.")
+        @DefaultFromVariable("etcd_start_deadline")
+        @ExampleValue("15m")
+        Optional<Duration> deadline,
+
         @FlattenedRecord MemberAccess access) {
     /** The write throughput of a slow disk. */
     private static final long SLOW_DISK_BYTES_PER_SECOND = 5_000_000;
@@ -50,8 +55,7 @@ public record JoinArguments(
      * @param data the number of bytes it receives from its peers before it serves
      * @param unitTimeout the start timeout of its unit
      */
-    static ModuleCall<MemberRestartArguments> start(
-            ModuleCall<JoinArguments> call, long data, Duration unitTimeout) {
+    static ModuleCall<MemberRestartArguments> start(ModuleCall<JoinArguments> call, long data, Duration unitTimeout) {
         return new ModuleCall<>(
                 call.args().start(data, unitTimeout),
                 Map.of(),

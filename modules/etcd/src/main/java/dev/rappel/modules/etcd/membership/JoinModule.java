@@ -50,22 +50,17 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         }
     }
 
-    public static final ModuleSpec<JoinArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.join",
-                    JoinArguments.class,
-                    """
-                    Adds the host to the cluster as a voting member. A host without a member gets the binary, \
-                    unit and options of a healthy member, with its own names and addresses. The new member joins \
-                    as a learner with an empty data directory, and is promoted once it has caught up. \
-                    Certificates and keys come from a directory that you provide.\
-                    """,
-                    """
-                    - name: Add the new host to the cluster
-                      etcd.join:
-                        certificates: certificates
-                      become: true
-                    """);
+    public static final ModuleSpec<JoinArguments> SPEC = ModuleSpec.of("etcd.join", JoinArguments.class, """
+        Adds the host to the cluster as a voting member. A host without a member gets the binary, \
+        unit and options of a healthy member, with its own names and addresses. The new member joins \
+        as a learner with an empty data directory, and is promoted once it has caught up. \
+        Certificates and keys come from a directory that you provide.\
+        """, """
+        - name: Add the new host to the cluster
+          etcd.join:
+            certificates: certificates
+          become: true
+        """);
 
     /** etcd rejects membership changes until all members have been connected for 5 seconds. */
     private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(60);
@@ -107,10 +102,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                     warnings = warnings(leaving);
                 }
                 boolean voter = own.filter(a -> !a.status().learner()).isPresent();
-                return new State(
-                        voter ? List.of() : left(host, call, cluster, own),
-                        Optional.empty(),
-                        warnings);
+                return new State(voter ? List.of() : left(host, call, cluster, own), Optional.empty(), warnings);
             } catch (Failure refused) {
                 if (refused.kind() == Failure.Kind.UNREACHABLE) {
                     throw refused;
@@ -129,15 +121,13 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                                 .filter(m -> !leaving.listed().contains(m))
                                 .count()
                         <= 2) {
-            warnings.add(
-                    "this leaves two voters, and the cluster stops if either fails; add a third host to the play");
+            warnings.add("this leaves two voters, and the cluster stops if either fails; add a third host to the play");
         }
         JoinVersions.mixedVersions(leaving.cluster()).ifPresent(warnings::add);
         return warnings;
     }
 
-    private static MembersToRemove leaving(
-            HostAccess host, ModuleCall<JoinArguments> call, ClusterState cluster)
+    private static MembersToRemove leaving(HostAccess host, ModuleCall<JoinArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
         return MembersToRemove.find(
                 RemovalArguments.names(call.args().leaving()),
@@ -146,17 +136,15 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     }
 
     private List<Act> left(
-            HostAccess host,
-            ModuleCall<JoinArguments> call,
-            ClusterState cluster,
-            Optional<MemberReport.Answered> own)
+            HostAccess host, ModuleCall<JoinArguments> call, ClusterState cluster, Optional<MemberReport.Answered> own)
             throws Failure, InterruptedException {
         MembersToRemove leaving = leaving(host, call, cluster);
         if (own.isEmpty()) {
             return new JoinPlanner(host, call, discovery, cluster, leaving).acts();
         }
         return cluster.listed().stream()
-                .filter(m -> m.id() == own.get().status().id() && !leaving.listed().contains(m))
+                .filter(m ->
+                        m.id() == own.get().status().id() && !leaving.listed().contains(m))
                 .map(m -> JoinStep.Promote.act(m.name(), m.peerUrls()))
                 .toList();
     }
@@ -167,9 +155,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
             return new Change.Blocked<>(
                     state.refusal.get().getMessage(), state.refusal.get().help());
         }
-        return state.left.isEmpty()
-                ? new Change.None<>()
-                : new Change.Some<>(state.left, State.DONE, Set.of());
+        return state.left.isEmpty() ? new Change.None<>() : new Change.Some<>(state.left, State.DONE, Set.of());
     }
 
     @Override
@@ -182,25 +168,22 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
             switch (step.get()) {
                 case JoinStep.CopyFile file -> copy(host, file);
                 case JoinStep.CancelDowngrade() ->
-                        JoinVersions.cancelDowngrade(
-                                host, connections(call), call.args().timeout());
+                    JoinVersions.cancelDowngrade(
+                            host, connections(call), call.args().timeout());
                 case JoinStep.Add(List<String> urls) ->
-                        change.until(
-                                list -> list.stream().anyMatch(m -> m.peerUrls().equals(urls)),
-                                MEMBERSHIP_TIMEOUT,
-                                member -> member.addLearner(urls));
+                    change.until(
+                            list -> list.stream().anyMatch(m -> m.peerUrls().equals(urls)),
+                            MEMBERSHIP_TIMEOUT,
+                            member -> member.addLearner(urls));
                 case JoinStep.Start() -> {
-                    DiscoveredMember member = discovery.on(host, call.args().access().unit());
+                    DiscoveredMember member =
+                            discovery.on(host, call.args().access().unit());
                     long data = data(host, connections(call));
-                    start.start(
-                            host, JoinArguments.start(call, data, MemberTimeouts.toStart(member)));
+                    start.start(host, JoinArguments.start(call, data, MemberTimeouts.toStart(member)));
                 }
                 case JoinStep.Promote(List<String> urls) -> {
                     // A learner that can only dial out catches up too, but must not get a vote.
-                    PeerConnections.all(
-                                    host,
-                                    connections(call),
-                                    ClusterQuery.at(host, connections(call)))
+                    PeerConnections.all(host, connections(call), ClusterQuery.at(host, connections(call)))
                             .verify(host, call.args().deadline().orElse(MEMBERSHIP_TIMEOUT));
                     change.until(
                             list -> learner(list, urls).isEmpty(),
@@ -213,16 +196,14 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     }
 
     /** The size of the largest database. */
-    private static long data(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    private static long data(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         return ClusterQuery.at(host, connections).answered().stream()
                 .mapToLong(a -> a.status().dbSize())
                 .max()
                 .orElse(0);
     }
 
-    private static void promote(EtcdClient member, List<String> peerUrls)
-            throws Failure, InterruptedException {
+    private static void promote(EtcdClient member, List<String> peerUrls) throws Failure, InterruptedException {
         Optional<ListedMember> learner = learner(member.members(), peerUrls);
         if (learner.isPresent()) {
             member.promote(learner.get().id());
@@ -230,31 +211,34 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     }
 
     private static Optional<ListedMember> learner(List<ListedMember> list, List<String> peerUrls) {
-        return list.stream().filter(m -> m.learner() && m.peerUrls().equals(peerUrls)).findFirst();
+        return list.stream()
+                .filter(m -> m.learner() && m.peerUrls().equals(peerUrls))
+                .findFirst();
     }
 
     /** Copies through the controller, so that hosts need no SSH access to each other. */
-    private static void copy(HostAccess host, JoinStep.CopyFile copy)
-            throws Failure, InterruptedException {
+    private static void copy(HostAccess host, JoinStep.CopyFile copy) throws Failure, InterruptedException {
         String from = copy.host();
         String path = copy.from();
-        HostAccess source =
-                host.partitionHosts().stream()
-                        .filter(h -> h.name().equals(from))
-                        .findFirst()
-                        .orElseThrow();
+        HostAccess source = host.partitionHosts().stream()
+                .filter(h -> h.name().equals(from))
+                .findFirst()
+                .orElseThrow();
         try {
             Path file = Files.createTempFile("etcd", "");
             try {
-                Files.write(file, source.read(path, MAX_BINARY_SIZE).orElseThrow(() -> Failure.of(Failure.Kind.FAILED, path + " no longer exists on " + from).help("restore it there, then run the playbook again")));
-                FileContent content =
-                        new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
-                host.upload(
-                        new Upload(
-                                content,
-                                copy.to(),
-                                copy.rights().mode(),
-                                Optional.of(copy.rights().owner())));
+                Files.write(
+                        file,
+                        source.read(path, MAX_BINARY_SIZE)
+                                .orElseThrow(
+                                        () -> Failure.of(Failure.Kind.FAILED, path + " no longer exists on " + from)
+                                                .help("restore it there, then run the playbook again")));
+                FileContent content = new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
+                host.upload(new Upload(
+                        content,
+                        copy.to(),
+                        copy.rights().mode(),
+                        Optional.of(copy.rights().owner())));
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -267,8 +251,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
 
     @Override
     public Undo undo(State before, ModuleCall<JoinArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible(
-                "the member is not promoted until it serves, and a rerun resumes the join");
+        return new Undo.Impossible("the member is not promoted until it serves, and a rerun resumes the join");
     }
 
     @Override

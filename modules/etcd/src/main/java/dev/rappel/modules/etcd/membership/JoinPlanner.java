@@ -56,67 +56,56 @@ record JoinPlanner(
         if (leaving.concern(host.name(), newHost)) {
             return List.of();
         }
-        MemberReport.Answered template =
-                JoinVersions.template(cluster)
-                        .orElseThrow(() ->
-                                refused(
-                                        "no healthy member has a configuration to copy",
-                                        "start the members first"));
-        HostAccess source =
-                host.partitionHosts().stream()
-                        .filter(h -> h.name().equals(template.host()))
-                        .findFirst()
-                        .orElseThrow();
-        ListedMember listed =
-                cluster.listed().stream()
-                        .filter(m -> m.id() == template.status().id())
-                        .findFirst()
-                        .orElseThrow();
+        MemberReport.Answered template = JoinVersions.template(cluster)
+                .orElseThrow(() -> refused("no healthy member has a configuration to copy", "start the members first"));
+        HostAccess source = host.partitionHosts().stream()
+                .filter(h -> h.name().equals(template.host()))
+                .findFirst()
+                .orElseThrow();
+        ListedMember listed = cluster.listed().stream()
+                .filter(m -> m.id() == template.status().id())
+                .findFirst()
+                .orElseThrow();
         DiscoveredMember member = discover(source);
         checkAddresses(remainingMembers());
         MinorVersion minor = minor(member, newHost);
         MemberConfig config = member.config(minor);
         checkVersion(template, minor);
-        NewMemberAddresses addresses = new NewMemberAddresses(host, source, call.args().address());
-        List<String> learnerUrls =
-                remainingMembers().stream()
-                        .filter(m -> host.name().equals(leaving.learnerHosts().get(m.id())))
-                        .findFirst()
-                        .map(ListedMember::peerUrls)
-                        .orElse(List.of());
-        NameAndAddressMapping own =
-                addresses.map(
-                        names(listed, source.name(), member.node(), newHost.node()),
-                        config,
-                        listed.peerUrls(),
-                        learnerUrls);
+        NewMemberAddresses addresses =
+                new NewMemberAddresses(host, source, call.args().address());
+        List<String> learnerUrls = remainingMembers().stream()
+                .filter(m -> host.name().equals(leaving.learnerHosts().get(m.id())))
+                .findFirst()
+                .map(ListedMember::peerUrls)
+                .orElse(List.of());
+        NameAndAddressMapping own = addresses.map(
+                names(listed, source.name(), member.node(), newHost.node()), config, listed.peerUrls(), learnerUrls);
         String name = own.name(listed.name());
         List<String> peerUrls = listed.peerUrls().stream().map(own::urls).toList();
-        Optional<ListedMember> existingLearner =
-                remainingMembers().stream().filter(m -> m.peerUrls().equals(peerUrls)).findFirst();
+        Optional<ListedMember> existingLearner = remainingMembers().stream()
+                .filter(m -> m.peerUrls().equals(peerUrls))
+                .findFirst();
         checkMembers(name, existingLearner);
         addresses.checkResolves(remainingMembers());
-        boolean cancel =
-                JoinVersions.mustCancelDowngrade(
-                        cluster, remainingMembers().stream().filter(m -> !m.learner()).count());
-        ReferencedFiles references =
-                new ReferencedFiles(
-                        config,
-                        member.process().map(DiscoveredMember.RunningMember::workingDirectory).orElse("/"));
+        boolean cancel = JoinVersions.mustCancelDowngrade(
+                cluster, remainingMembers().stream().filter(m -> !m.learner()).count());
+        ReferencedFiles references = new ReferencedFiles(
+                config,
+                member.process()
+                        .map(DiscoveredMember.RunningMember::workingDirectory)
+                        .orElse("/"));
         List<Act> acts = new ArrayList<>();
         if (existingLearner.isEmpty()) {
             clearHost(newHost, references, own).ifPresent(acts::add);
         }
-        NewMemberConfig written =
-                NewMemberConfig.derive(config, minor, own, initialCluster(name, peerUrls));
-        NewMemberSetup copy =
-                new NewMemberSetup(
-                        source,
-                        host,
-                        member,
-                        references,
-                        own,
-                        new LocalCertificateDirectory(call.args().certificates()));
+        NewMemberConfig written = NewMemberConfig.derive(config, minor, own, initialCluster(name, peerUrls));
+        NewMemberSetup copy = new NewMemberSetup(
+                source,
+                host,
+                member,
+                references,
+                own,
+                new LocalCertificateDirectory(call.args().certificates()));
         acts.addAll(copy.acts(written));
         checkConfig(source, member, written, minor);
         checkCertificate(references, copy, peerUrls);
@@ -152,10 +141,9 @@ record JoinPlanner(
         return member.installed()
                 .map(MinorVersion::of)
                 .filter(m -> ConfigTranslator.supports(m, m))
-                .orElseThrow(() ->
-                        refused(
-                                "cannot determine the version of the other members",
-                                "check their binary: systemctl cat " + member.unit()));
+                .orElseThrow(() -> refused(
+                        "cannot determine the version of the other members",
+                        "check their binary: systemctl cat " + member.unit()));
     }
 
     /**
@@ -168,10 +156,9 @@ record JoinPlanner(
             if (member.peerUrls().stream().allMatch(Endpoint::isLocalUrl)) {
                 throw refused(
                         "other members cannot reach %s at %s"
-                                .formatted(
-                                        MembersToRemove.name(member),
-                                        String.join(", ", member.peerUrls())),
-                        "set its listen-peer-urls and initial-advertise-peer-urls to a reachable address, restart it, then: etcdctl member update "
+                                .formatted(MembersToRemove.name(member), String.join(", ", member.peerUrls())),
+                        "set its listen-peer-urls and initial-advertise-peer-urls to a reachable address, restart it,"
+                                + " then: etcdctl member update "
                                 + MemberStatus.hex(member.id())
                                 + " --peer-urls=URL");
             }
@@ -201,7 +188,8 @@ record JoinPlanner(
 
     /** Another unfinished join is no obstacle if this run completes it first. */
     private void checkJoinsEarlier(ListedMember learner, String learnerHost) throws Failure {
-        List<String> order = host.partitionHosts().stream().map(HostAccess::name).toList();
+        List<String> order =
+                host.partitionHosts().stream().map(HostAccess::name).toList();
         if (learnerHost.equals(host.name())) {
             throw refused(
                     "an earlier run added this host as a learner at another address: "
@@ -222,10 +210,10 @@ record JoinPlanner(
             throw refused(
                     "%s runs %s, but its binary on disk is already %s"
                             .formatted(template.host(), template.status().version(), installed),
-                    "restore the running version's binary and configuration on that host: the new member is copied from it");
+                    "restore the running version's binary and configuration on that host: the new member is copied"
+                            + " from it");
         }
-        if (PendingDowngradeProbe.pending(
-                        host, MemberAccessByHost.of(call, JoinArguments::access), cluster)
+        if (PendingDowngradeProbe.pending(host, MemberAccessByHost.of(call, JoinArguments::access), cluster)
                 == DowngradeStatus.ON) {
             throw refused(
                     "a downgrade is enabled, and no member can join until it has ended",
@@ -237,18 +225,15 @@ record JoinPlanner(
             HostAccess source, DiscoveredMember member, NewMemberConfig written, MinorVersion minor)
             throws Failure, InterruptedException {
         String binary = Objects.requireNonNull(member.programs().get("etcd")).path();
-        Optional<String> problem =
-                ConfigValidator.problem(source, binary, written.config(), minor, written.flags());
+        Optional<String> problem = ConfigValidator.problem(source, binary, written.config(), minor, written.flags());
         if (problem.isPresent()) {
             throw refused(
                     "the new member would not start: " + problem.get(),
-                    "correct the configuration on %s, from which it is copied"
-                            .formatted(source.name()));
+                    "correct the configuration on %s, from which it is copied".formatted(source.name()));
         }
     }
 
-    private void checkCertificate(
-            ReferencedFiles references, NewMemberSetup copy, List<String> peerUrls)
+    private void checkCertificate(ReferencedFiles references, NewMemberSetup copy, List<String> peerUrls)
             throws Failure, InterruptedException {
         Optional<PeerCertificateCheck> shown = certificate("peer-", references, copy);
         if (shown.isPresent()) {
@@ -265,23 +250,17 @@ record JoinPlanner(
     /**
      * @param prefix the prefix of the certificate and key options
      */
-    private Optional<PeerCertificateCheck> certificate(
-            String prefix, ReferencedFiles references, NewMemberSetup copy)
+    private Optional<PeerCertificateCheck> certificate(String prefix, ReferencedFiles references, NewMemberSetup copy)
             throws Failure, InterruptedException {
         Optional<PemReader> shown = pem(prefix + "cert-file", references, copy);
         Optional<PemReader> key = pem(prefix + "key-file", references, copy);
         return shown.isEmpty() || key.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new PeerCertificateCheck(
-                                host,
-                                shown.get(),
-                                key.get(),
-                                pem("peer-trusted-ca-file", references, copy)));
+                : Optional.of(new PeerCertificateCheck(
+                        host, shown.get(), key.get(), pem("peer-trusted-ca-file", references, copy)));
     }
 
-    private static Optional<PemReader> pem(
-            String option, ReferencedFiles references, NewMemberSetup copy)
+    private static Optional<PemReader> pem(String option, ReferencedFiles references, NewMemberSetup copy)
             throws Failure, InterruptedException {
         Optional<String> path = references.path(option);
         return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
@@ -293,53 +272,39 @@ record JoinPlanner(
      *
      * @return the act that retires the package's default member, if one runs
      */
-    private Optional<Act> clearHost(
-            DiscoveredMember newHost, ReferencedFiles references, NameAndAddressMapping own)
+    private Optional<Act> clearHost(DiscoveredMember newHost, ReferencedFiles references, NameAndAddressMapping own)
             throws Failure, InterruptedException {
         Optional<String> defaultData = defaultMemberData(newHost);
         String script = ScriptFactory.text(JoinPlanner.class, "holds.sh");
-        String data =
-                references
-                        .dataDir()
-                        .map(own::path)
-                        .map(path -> path.replaceFirst("/+$", ""))
-                        .filter(path -> !defaultData.equals(Optional.of(path)))
-                        .orElse("");
+        String data = references
+                .dataDir()
+                .map(own::path)
+                .map(path -> path.replaceFirst("/+$", ""))
+                .filter(path -> !defaultData.equals(Optional.of(path)))
+                .orElse("");
         String wal = references.path("wal-dir").map(own::path).orElse("");
         List<String> held =
                 host.run(ScriptFactory.reading(script, data, wal)).out().lines().toList();
         if (!held.isEmpty()) {
             throw refused(
                     "found data of an earlier member in " + String.join(" and ", held),
-                    "move it aside with -e etcd_remove=%s, then run again without that option"
-                            .formatted(host.name()));
+                    "move it aside with -e etcd_remove=%s, then run again without that option".formatted(host.name()));
         } else if (defaultData.isEmpty() && newHost.process().isPresent()) {
             throw refused(
-                    "%s already runs an etcd that is not a member of this cluster"
-                            .formatted(newHost.unit()),
+                    "%s already runs an etcd that is not a member of this cluster".formatted(newHost.unit()),
                     "stop it and move its data aside with -e etcd_remove=%s, then run again without that option"
                             .formatted(host.name()));
         }
-        return defaultData.map(directory ->
-                Act.quiet(
-                        Act.Kind.REMOVE,
-                        "default member",
-                        "empty and alone on localhost: stopped; its data is kept in "
-                                + directory
-                                + "/member.removed-DATE",
-                        ScriptFactory.step(
-                                ScriptFactory.text(JoinPlanner.class, "aside.sh"),
-                                newHost.unit(),
-                                directory,
-                                "")));
+        return defaultData.map(directory -> Act.quiet(
+                Act.Kind.REMOVE,
+                "default member",
+                "empty and alone on localhost: stopped; its data is kept in " + directory + "/member.removed-DATE",
+                ScriptFactory.step(ScriptFactory.text(JoinPlanner.class, "aside.sh"), newHost.unit(), directory, "")));
     }
 
-    private Optional<String> defaultMemberData(DiscoveredMember newHost)
-            throws Failure, InterruptedException {
-        boolean runsDefault =
-                newHost.process().isPresent()
-                        && ClusterQuery.runsEmptyDefaultMember(
-                                host, MemberAccessByHost.of(call, JoinArguments::access));
+    private Optional<String> defaultMemberData(DiscoveredMember newHost) throws Failure, InterruptedException {
+        boolean runsDefault = newHost.process().isPresent()
+                && ClusterQuery.runsEmptyDefaultMember(host, MemberAccessByHost.of(call, JoinArguments::access));
         return newHost.data().stream()
                 .filter(directory -> runsDefault && directory.isOpen())
                 .findFirst()
@@ -347,19 +312,15 @@ record JoinPlanner(
     }
 
     private String initialCluster(String name, List<String> peerUrls) {
-        Stream<String> others =
-                remainingMembers().stream()
-                        .filter(m -> !m.peerUrls().equals(peerUrls))
-                        .flatMap(m ->
-                                m.peerUrls().stream()
-                                        .map(url -> MembersToRemove.name(m) + "=" + url));
+        Stream<String> others = remainingMembers().stream()
+                .filter(m -> !m.peerUrls().equals(peerUrls))
+                .flatMap(m -> m.peerUrls().stream().map(url -> MembersToRemove.name(m) + "=" + url));
         return Stream.concat(others, peerUrls.stream().map(url -> name + "=" + url))
                 .collect(Collectors.joining(","));
     }
 
     /** Maps the names of the source's member, inventory host and node to those of the new one. */
-    private SequencedMap<String, String> names(
-            ListedMember listed, String source, String from, String to) {
+    private SequencedMap<String, String> names(ListedMember listed, String source, String from, String to) {
         Map<String, String> names = new HashMap<>();
         names.put(source, host.name());
         names.put(shortName(from), shortName(to));

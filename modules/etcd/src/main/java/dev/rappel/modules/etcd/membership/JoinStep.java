@@ -17,8 +17,7 @@ sealed interface JoinStep extends Effect {
      *
      * @param host the inventory name of the source host
      */
-    record CopyFile(String host, String from, String to, MemberFileOwnership.Permissions rights)
-            implements JoinStep {}
+    record CopyFile(String host, String from, String to, MemberFileOwnership.Permissions rights) implements JoinStep {}
 
     /** Cancels the cluster's downgrade: while one is enabled, no member can start without data. */
     record CancelDowngrade() implements JoinStep {
@@ -44,10 +43,7 @@ sealed interface JoinStep extends Effect {
         }
 
         static Act act(String name, List<String> peerUrls) {
-            return Act.quiet(
-                            Act.Kind.CHANGE,
-                            CLUSTER,
-                            name + " added as a learner, at " + String.join(",", peerUrls))
+            return Act.quiet(Act.Kind.CHANGE, CLUSTER, name + " added as a learner, at " + String.join(",", peerUrls))
                     .having(List.of(new Add(peerUrls)));
         }
     }
@@ -59,13 +55,8 @@ sealed interface JoinStep extends Effect {
          */
         static Act act(String unit, Collection<String> files) {
             String script = ScriptFactory.text(JoinStep.class, "enable.sh");
-            String[] arguments =
-                    Stream.concat(Stream.of(unit), files.stream()).toArray(String[]::new);
-            return Act.quiet(
-                            Act.Kind.CHANGE,
-                            unit,
-                            "enabled and started",
-                            ScriptFactory.step(script, arguments))
+            String[] arguments = Stream.concat(Stream.of(unit), files.stream()).toArray(String[]::new);
+            return Act.quiet(Act.Kind.CHANGE, unit, "enabled and started", ScriptFactory.step(script, arguments))
                     .having(List.of(new Start()));
         }
     }
@@ -78,10 +69,7 @@ sealed interface JoinStep extends Effect {
         }
 
         static Act act(String name, List<String> peerUrls) {
-            return Act.quiet(
-                            Act.Kind.CHANGE,
-                            CLUSTER,
-                            name + " promoted to voter once it has caught up")
+            return Act.quiet(Act.Kind.CHANGE, CLUSTER, name + " promoted to voter once it has caught up")
                     .having(List.of(new Promote(peerUrls)));
         }
     }

@@ -35,13 +35,15 @@ final class JoinVersions {
 
     /** A warning if the members run more than one minor version. */
     static Optional<String> mixedVersions(ClusterState cluster) {
-        List<MinorVersion> minors =
-                cluster.answered().stream().map(JoinVersions::minor).distinct().sorted().toList();
+        List<MinorVersion> minors = cluster.answered().stream()
+                .map(JoinVersions::minor)
+                .distinct()
+                .sorted()
+                .toList();
         return minors.size() < 2
                 ? Optional.empty()
-                : Optional.of(
-                        "members run %s and %s; the version change is not finished"
-                                .formatted(minors.getFirst(), minors.getLast()));
+                : Optional.of("members run %s and %s; the version change is not finished"
+                        .formatted(minors.getFirst(), minors.getLast()));
     }
 
     private static MinorVersion minor(MemberReport.Answered member) {
@@ -58,11 +60,9 @@ final class JoinVersions {
     static boolean mustCancelDowngrade(ClusterState cluster, long voters) throws Failure {
         boolean enabled = isDowngradeEnabled(cluster);
         if (enabled && voters != 2) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "a downgrade is enabled, and no member can join until it has ended")
-                    .help(
-                            "leave the new host out with -l, and finish the downgrade with the playbook that began it; a lost member can be removed before that");
+            throw Failure.of(Failure.Kind.REFUSED, "a downgrade is enabled, and no member can join until it has ended")
+                    .help("leave the new host out with -l, and finish the downgrade with the playbook that began it;"
+                            + " a lost member can be removed before that");
         }
         return enabled;
     }
@@ -91,8 +91,7 @@ final class JoinVersions {
             for (HostAccess voter : host.partitionHosts()) {
                 if (newest.equals(Optional.of(voter.name()))) {
                     try (EtcdClient client = MemberConnector.open(voter, connections)) {
-                        client.downgrade(
-                                DowngradeAction.CANCEL, "", EtcdClient.CALL_TIMEOUT.multipliedBy(4));
+                        client.downgrade(DowngradeAction.CANCEL, "", EtcdClient.CALL_TIMEOUT.multipliedBy(4));
                     }
                 }
             }

@@ -34,10 +34,7 @@ record JoiningHostState(boolean user, Map<String, String> files, Set<String> fol
             String rest = line.substring(line.indexOf(' ') + 1);
             switch (line.substring(0, line.indexOf(' '))) {
                 case "user" -> known = true;
-                case "file" ->
-                        files.put(
-                                rest.substring(SHA256_LENGTH + 1),
-                                rest.substring(0, SHA256_LENGTH));
+                case "file" -> files.put(rest.substring(SHA256_LENGTH + 1), rest.substring(0, SHA256_LENGTH));
                 default -> folders.add(rest);
             }
         }

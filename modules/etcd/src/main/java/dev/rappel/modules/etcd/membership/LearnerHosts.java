@@ -22,8 +22,7 @@ final class LearnerHosts {
      *
      * @param addresses gives {@code etcd_address} of a host, which behind NAT is not one of its own
      */
-    static Map<Long, String> find(
-            HostAccess host, ClusterState cluster, Function<String, Optional<String>> addresses)
+    static Map<Long, String> find(HostAccess host, ClusterState cluster, Function<String, Optional<String>> addresses)
             throws Failure, InterruptedException {
         Map<Long, String> hosts = new HashMap<>();
         for (ListedMember member : cluster.listed()) {

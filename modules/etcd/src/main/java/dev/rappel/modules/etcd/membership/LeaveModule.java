@@ -55,8 +55,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
             String data,
             String wal,
             List<String> held) {
-        private static final State OTHER =
-                new State(Optional.empty(), 0, "", false, "", "", List.of());
+        private static final State OTHER = new State(Optional.empty(), 0, "", false, "", "", List.of());
 
         public State {
             held = List.copyOf(held);
@@ -64,20 +63,16 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     public static final ModuleSpec<RemovalArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.leave",
-                    RemovalArguments.class,
-                    """
-                    Removes the named member: transfers leadership, stops it and removes it from the member \
-                    list, then disables its unit and renames its data. A guard checks just beforehand that the \
-                    cluster can spare the member. Other hosts are not changed.\
-                    """,
-                    """
-                    - name: Remove the member of the old host
-                      etcd.leave:
-                        member: etcd2
-                      become: true
-                    """);
+            ModuleSpec.of("etcd.leave", RemovalArguments.class, """
+                Removes the named member: transfers leadership, stops it and removes it from the member \
+                list, then disables its unit and renames its data. A guard checks just beforehand that the \
+                cluster can spare the member. Other hosts are not changed.\
+                """, """
+                - name: Remove the member of the old host
+                  etcd.leave:
+                    member: etcd2
+                  become: true
+                """);
 
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
@@ -106,30 +101,25 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                 : new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
 
-    private State inspect(HostAccess host, ModuleCall<RemovalArguments> call)
-            throws Failure, InterruptedException {
+    private State inspect(HostAccess host, ModuleCall<RemovalArguments> call) throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections(call));
-        MembersToRemove leaving =
-                MembersToRemove.find(
-                        call.args().names(),
-                        cluster,
-                        LearnerHosts.find(host, cluster, name -> call.on(name).address()));
+        MembersToRemove leaving = MembersToRemove.find(
+                call.args().names(),
+                cluster,
+                LearnerHosts.find(host, cluster, name -> call.on(name).address()));
         if (cluster.on(host.name()).isPresent() && leaving.on(host.name()).isEmpty()) {
             return State.OTHER;
         }
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
         if (leaving.on(host.name()).isPresent() && member.isPod()) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "the member is managed by kubeadm, which must remove it")
+            throw Failure.of(Failure.Kind.REFUSED, "the member is managed by kubeadm, which must remove it")
                     .help("run kubeadm reset on " + host.name());
         }
-        Optional<MemberConfig> config =
-                member.installed()
-                        .map(MinorVersion::of)
-                        .filter(m -> member.isUnit())
-                        .map(member::config);
+        Optional<MemberConfig> config = member.installed()
+                .map(MinorVersion::of)
+                .filter(m -> member.isUnit())
+                .map(member::config);
         if (config.isEmpty() || !leaving.concern(host.name(), member)) {
             return State.OTHER;
         }
@@ -138,20 +128,21 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                         .filter(m -> !MembersToRemove.isUnavailable(m, cluster))
                         .isEmpty()) {
             // It would be stopped without a guard, as a member that no longer counts.
-            Optional<ListedMember> heard =
-                    PeerContact.findHeard(
-                            host,
-                            connections(call),
-                            cluster,
-                            leaving.lost(),
-                            call.args().timeout());
+            Optional<ListedMember> heard = PeerContact.findHeard(
+                    host,
+                    connections(call),
+                    cluster,
+                    leaving.lost(),
+                    call.args().timeout());
             if (heard.isPresent()) {
                 throw PeerContact.notLost(heard.get());
             }
         }
-        String data =
-                member.dataDirectory(config.get()).map(DiscoveredMember.DataDirectory::path).orElse("");
-        String wal = config.get().value("wal-dir").filter(w -> w.startsWith("/")).orElse("");
+        String data = member.dataDirectory(config.get())
+                .map(DiscoveredMember.DataDirectory::path)
+                .orElse("");
+        String wal =
+                config.get().value("wal-dir").filter(w -> w.startsWith("/")).orElse("");
         return new State(
                 leaving.on(host.name()).filter(m -> !MembersToRemove.isUnavailable(m, cluster)),
                 votersAfterRemoval(cluster, leaving),
@@ -168,13 +159,14 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
      * both count as voters.
      */
     private static int votersAfterRemoval(ClusterState cluster, MembersToRemove leaving) {
-        long others = cluster.listed().stream().filter(m -> !leaving.listed().contains(m)).count();
-        long joining =
-                cluster.silent().stream()
-                        .map(MemberReport::host)
-                        .filter(h -> !leaving.concern(h))
-                        .filter(h -> cluster.listed().stream().noneMatch(m -> m.name().equals(h)))
-                        .count();
+        long others = cluster.listed().stream()
+                .filter(m -> !leaving.listed().contains(m))
+                .count();
+        long joining = cluster.silent().stream()
+                .map(MemberReport::host)
+                .filter(h -> !leaving.concern(h))
+                .filter(h -> cluster.listed().stream().noneMatch(m -> m.name().equals(h)))
+                .count();
         return (int) (others + joining);
     }
 
@@ -196,52 +188,40 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
             }
             // One of two voters cannot be removed once stopped, because the removal needs its vote.
             boolean stopped = state.voters > 1;
-            acts.add(
-                    new Act(
-                                    Act.Kind.INTERRUPT,
-                                    state.unit,
-                                    stopped
-                                            ? "stopped and removed from the cluster; %d voters remain"
-                                                    .formatted(state.voters)
-                                            : "removed from the cluster; one voter remains",
-                                    Optional.empty(),
-                                    true,
-                                    stopped ? List.of(systemctl("stop", state.unit)) : List.of())
-                            .having(List.of(new PlannedMemberRemoval(state.member.get().id()))));
+            acts.add(new Act(
+                            Act.Kind.INTERRUPT,
+                            state.unit,
+                            stopped
+                                    ? "stopped and removed from the cluster; %d voters remain".formatted(state.voters)
+                                    : "removed from the cluster; one voter remains",
+                            Optional.empty(),
+                            true,
+                            stopped ? List.of(systemctl("stop", state.unit)) : List.of())
+                    .having(List.of(new PlannedMemberRemoval(state.member.get().id()))));
         }
         if (state.member.isPresent() || state.on || !state.held.isEmpty()) {
-            String kept =
-                    state.held.stream()
-                            .map(f -> f + (f.endsWith("/member") ? "." : "/") + "removed-DATE")
-                            .collect(Collectors.joining(" and "));
-            acts.add(
-                    Act.quiet(
-                            Act.Kind.CHANGE,
-                            state.unit,
-                            "disabled" + (kept.isEmpty() ? "" : "; its data is kept in " + kept),
-                            ScriptFactory.step(
-                                    script("aside.sh"), state.unit, state.data, state.wal)));
+            String kept = state.held.stream()
+                    .map(f -> f + (f.endsWith("/member") ? "." : "/") + "removed-DATE")
+                    .collect(Collectors.joining(" and "));
+            acts.add(Act.quiet(
+                    Act.Kind.CHANGE,
+                    state.unit,
+                    "disabled" + (kept.isEmpty() ? "" : "; its data is kept in " + kept),
+                    ScriptFactory.step(script("aside.sh"), state.unit, state.data, state.wal)));
         }
-        return acts.isEmpty()
-                ? new Change.None<>()
-                : new Change.Some<>(acts, State.OTHER, Set.of());
+        return acts.isEmpty() ? new Change.None<>() : new Change.Some<>(acts, State.OTHER, Set.of());
     }
 
     private static Step systemctl(String verb, String unit) {
         return new Step.Run(
-                Script.of(
-                        "systemctl \"$1\" -- \"$2\"",
-                        STOP_TIMEOUT,
-                        new Value.Text(verb),
-                        new Value.Text(unit)));
+                Script.of("systemctl \"$1\" -- \"$2\"", STOP_TIMEOUT, new Value.Text(verb), new Value.Text(unit)));
     }
 
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
-        GuardVerdict verdict =
-                RestartGuard.forInterruption().ask(host, () -> ClusterQuery.at(host, connections));
+        GuardVerdict verdict = RestartGuard.forInterruption().ask(host, () -> ClusterQuery.at(host, connections));
         return verdict instanceof GuardVerdict.Denied denied && act.steps().isEmpty()
                 ? ofTwo(denied, ClusterQuery.at(host, connections), host.name())
                 : verdict;
@@ -255,15 +235,13 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
      */
     static GuardVerdict ofTwo(GuardVerdict.Denied denied, ClusterState state, String host) {
         List<ListedMember> voters = state.voters();
-        boolean spare =
-                state.isOneCluster()
-                        && voters.size() == 2
-                        && voters.stream()
-                                .allMatch(v ->
-                                        state.byId(v.id())
-                                                .filter(MemberReport.Answered::isHealthy)
-                                                .isPresent())
-                        && state.alarms().stream().noneMatch(MemberAlarm::isCorrupt);
+        boolean spare = state.isOneCluster()
+                && voters.size() == 2
+                && voters.stream()
+                        .allMatch(v -> state.byId(v.id())
+                                .filter(MemberReport.Answered::isHealthy)
+                                .isPresent())
+                && state.alarms().stream().noneMatch(MemberAlarm::isCorrupt);
         if (!spare) {
             return denied;
         }
@@ -284,7 +262,8 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         if (LeadershipTransfer.is(act)) {
             var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
         } else if (act.disrupts() && act.steps().isEmpty()) {
-            new MembershipChange(host, connections).remove(PlannedMemberRemoval.of(act).member());
+            new MembershipChange(host, connections)
+                    .remove(PlannedMemberRemoval.of(act).member());
         } else if (act.disrupts()) {
             StepRunner.run(host, act.subject() + " was not stopped", act.steps());
             remove(host, connections, PlannedMemberRemoval.of(act).member(), act.subject());
@@ -301,14 +280,12 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     /** Removes the stopped member, and starts it again if the removal fails. */
-    private static void remove(
-            HostAccess host, MemberAccessByHost connections, long member, String unit)
+    private static void remove(HostAccess host, MemberAccessByHost connections, long member, String unit)
             throws Failure, InterruptedException {
         try {
             new MembershipChange(host, connections).remove(member);
         } catch (Failure refused) {
-            StepRunner.run(
-                    host, unit + " was not started again", List.of(systemctl("start", unit)));
+            StepRunner.run(host, unit + " was not started again", List.of(systemctl("start", unit)));
             throw refused;
         }
     }

@@ -21,22 +21,18 @@ import java.util.Set;
 /** Removes a lost member from the cluster. */
 public final class LostMemberModule implements Module<RemovalArguments, LostMemberSearch> {
     public static final ModuleSpec<RemovalArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.lost_member",
-                    RemovalArguments.class,
-                    """
-                    Removes the named member from the member list if it is not serving, for example because its \
-                    host is gone. A serving member is kept: `etcd.leave` removes it once the cluster can spare \
-                    it. A voter that its peers still hear is not lost, even if its host is unreachable. If no \
-                    member is named, all members must be serving.\
-                    """,
-                    """
-                    - name: Remove the member of the lost host
-                      etcd.lost_member:
-                        member: etcd2
-                      run_once: true
-                      become: true
-                    """);
+            ModuleSpec.of("etcd.lost_member", RemovalArguments.class, """
+                Removes the named member from the member list if it is not serving, for example because its \
+                host is gone. A serving member is kept: `etcd.leave` removes it once the cluster can spare \
+                it. A voter that its peers still hear is not lost, even if its host is unreachable. If no \
+                member is named, all members must be serving.\
+                """, """
+                - name: Remove the member of the lost host
+                  etcd.lost_member:
+                    member: etcd2
+                  run_once: true
+                  become: true
+                """);
 
     private static final LostMemberSearch NONE = new LostMemberSearch.None(Optional.empty());
 
@@ -60,21 +56,22 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
     private static LostMemberSearch search(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections(call));
-        LostMemberSearch search =
-                LostMemberSearch.in(
-                        MembersToRemove.find(
-                                call.args().names(),
-                                cluster,
-                                LearnerHosts.find(host, cluster, name -> call.on(name).address())));
+        LostMemberSearch search = LostMemberSearch.in(MembersToRemove.find(
+                call.args().names(),
+                cluster,
+                LearnerHosts.find(host, cluster, name -> call.on(name).address())));
         return PeerContact.findHeard(
-                        host, connections(call), cluster, search.suspects(), call.args().timeout())
+                        host,
+                        connections(call),
+                        cluster,
+                        search.suspects(),
+                        call.args().timeout())
                 .<LostMemberSearch>map(LostMemberSearch.Heard::new)
                 .orElse(search);
     }
 
     @Override
-    public Change<LostMemberSearch> diff(
-            LostMemberSearch state, ModuleCall<RemovalArguments> call) {
+    public Change<LostMemberSearch> diff(LostMemberSearch state, ModuleCall<RemovalArguments> call) {
         return switch (state) {
             case LostMemberSearch.None _ -> new Change.None<>();
             case LostMemberSearch.Heard(ListedMember member) -> {
@@ -82,50 +79,43 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                 yield new Change.Blocked<>(refusal.what(), refusal.help());
             }
             case LostMemberSearch.Unnamed(ListedMember member) ->
-                    new Change.Blocked<>(
-                            "member %s is not serving on any host of this play"
-                                    .formatted(MembersToRemove.names(List.of(member))),
-                            "start it, or add its host to the play; if it is permanently lost: -e etcd_remove="
-                                    + MembersToRemove.name(member));
+                new Change.Blocked<>(
+                        "member %s is not serving on any host of this play"
+                                .formatted(MembersToRemove.names(List.of(member))),
+                        "start it, or add its host to the play; if it is permanently lost: -e etcd_remove="
+                                + MembersToRemove.name(member));
             case LostMemberSearch.Named(var lost, int others, int well, int needed)
-                    when well < needed ->
-                    new Change.Blocked<>(
-                            "%d of the other %d voters serve, and %d are needed to remove %s"
-                                    .formatted(well, others, needed, MembersToRemove.names(lost)),
-                            "start the others first; if they are permanently lost, restore the cluster from a snapshot: etcd-restore.yml");
+            when well < needed ->
+                new Change.Blocked<>(
+                        "%d of the other %d voters serve, and %d are needed to remove %s"
+                                .formatted(well, others, needed, MembersToRemove.names(lost)),
+                        "start the others first; if they are permanently lost, restore the cluster from a snapshot:"
+                                + " etcd-restore.yml");
             case LostMemberSearch.Named(var lost, int others, int well, int _) ->
-                    new Change.Some<>(
-                            lost.stream()
-                                    .map(m ->
-                                            Act.quiet(
-                                                            Act.Kind.REMOVE,
-                                                            "member "
-                                                                    + MembersToRemove.names(
-                                                                            List.of(m)),
-                                                            "not serving on any host of this play; %d of %d other voters are serving"
-                                                                    .formatted(well, others))
-                                                    .having(
-                                                            List.of(
-                                                                    new PlannedMemberRemoval(
-                                                                            m.id()))))
-                                    .toList(),
-                            NONE,
-                            Set.of());
+                new Change.Some<>(
+                        lost.stream()
+                                .map(m -> Act.quiet(
+                                                Act.Kind.REMOVE,
+                                                "member " + MembersToRemove.names(List.of(m)),
+                                                "not serving on any host of this play; %d of %d other voters are serving"
+                                                        .formatted(well, others))
+                                        .having(List.of(new PlannedMemberRemoval(m.id()))))
+                                .toList(),
+                        NONE,
+                        Set.of());
         };
     }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
-        new MembershipChange(host, connections(call)).remove(PlannedMemberRemoval.of(act).member());
+        new MembershipChange(host, connections(call))
+                .remove(PlannedMemberRemoval.of(act).member());
         return ModuleCall.nothing();
     }
 
     @Override
-    public Undo undo(
-            LostMemberSearch before,
-            ModuleCall<RemovalArguments> call,
-            Change.Some<LostMemberSearch> change) {
+    public Undo undo(LostMemberSearch before, ModuleCall<RemovalArguments> call, Change.Some<LostMemberSearch> change) {
         return new Undo.Impossible("a removed member can only rejoin as a new member");
     }
 

@@ -21,8 +21,7 @@ public sealed interface LostMemberSearch {
      * @param healthy how many of those are serving
      * @param needed how many must serve for the removal to be committed
      */
-    record Named(List<ListedMember> members, int others, int healthy, int needed)
-            implements LostMemberSearch {
+    record Named(List<ListedMember> members, int others, int healthy, int needed) implements LostMemberSearch {
         public Named {
             members = List.copyOf(members);
         }
@@ -59,16 +58,15 @@ public sealed interface LostMemberSearch {
         if (lost.isEmpty()) {
             return new None(
                     named.listed().isEmpty()
-                            ? Optional.of(
-                                    "no member is named %s; the members are %s"
-                                            .formatted(
-                                                    String.join(" or ", names),
-                                                    MembersToRemove.names(cluster.listed())))
+                            ? Optional.of("no member is named %s; the members are %s"
+                                    .formatted(String.join(" or ", names), MembersToRemove.names(cluster.listed())))
                             : Optional.empty());
         }
         List<ListedMember> others =
                 cluster.voters().stream().filter(m -> !lost.contains(m)).toList();
-        int away = (int) others.stream().filter(m -> MembersToRemove.isUnavailable(m, cluster)).count();
+        int away = (int) others.stream()
+                .filter(m -> MembersToRemove.isUnavailable(m, cluster))
+                .count();
         return new Named(
                 lost, others.size(), others.size() - away, cluster.voters().size() / 2 + 1);
     }

@@ -29,14 +29,10 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Permissions>
         }
     }
 
-    static MemberFileOwnership of(
-            HostAccess host, DiscoveredMember member, Collection<String> paths)
+    static MemberFileOwnership of(HostAccess host, DiscoveredMember member, Collection<String> paths)
             throws Failure, InterruptedException {
-        String[] arguments =
-                Stream.concat(
-                                Stream.of(member.property("User"), member.property("Group")),
-                                paths.stream())
-                        .toArray(String[]::new);
+        String[] arguments = Stream.concat(Stream.of(member.property("User"), member.property("Group")), paths.stream())
+                .toArray(String[]::new);
         Optional<List<String>> user = Optional.empty();
         Map<String, Permissions> rights = new HashMap<>();
         String script = ScriptFactory.text(MemberFileOwnership.class, "source.sh");

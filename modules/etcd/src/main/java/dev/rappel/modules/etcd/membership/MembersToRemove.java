@@ -19,10 +19,7 @@ import java.util.stream.Collectors;
  * @param learnerHosts the hosts of learners that do not serve, by member id
  */
 record MembersToRemove(
-        List<String> names,
-        List<ListedMember> listed,
-        ClusterState cluster,
-        Map<Long, String> learnerHosts) {
+        List<String> names, List<ListedMember> listed, ClusterState cluster, Map<Long, String> learnerHosts) {
     MembersToRemove {
         names = List.copyOf(names);
         listed = List.copyOf(listed);
@@ -35,43 +32,36 @@ record MembersToRemove(
      * @param names member names, host names or member ids
      * @throws Failure of kind REFUSED if a name is ambiguous
      */
-    static MembersToRemove find(
-            List<String> names, ClusterState cluster, Map<Long, String> learnerHosts)
+    static MembersToRemove find(List<String> names, ClusterState cluster, Map<Long, String> learnerHosts)
             throws Failure {
         List<ListedMember> found = new ArrayList<>();
         Optional<String> unknown = Optional.empty();
         for (String name : names) {
             Optional<Long> onHost = cluster.on(name).map(a -> a.status().id());
-            List<ListedMember> matches =
-                    cluster.listed().stream()
-                            .filter(m ->
-                                    m.name().equals(name)
-                                            || MemberStatus.hex(m.id()).equals(name)
-                                            || name.equals(learnerHosts.get(m.id()))
-                                            || onHost.equals(Optional.of(m.id())))
-                            .toList();
+            List<ListedMember> matches = cluster.listed().stream()
+                    .filter(m -> m.name().equals(name)
+                            || MemberStatus.hex(m.id()).equals(name)
+                            || name.equals(learnerHosts.get(m.id()))
+                            || onHost.equals(Optional.of(m.id())))
+                    .toList();
             if (matches.size() > 1) {
                 throw Failure.of(Failure.Kind.REFUSED, "two members are named " + name)
                         .why(names(matches))
-                        .help(
-                                "specify the member id: -e etcd_remove="
-                                        + MemberStatus.hex(matches.getFirst().id()));
+                        .help("specify the member id: -e etcd_remove="
+                                + MemberStatus.hex(matches.getFirst().id()));
             }
             found.addAll(matches);
             unknown = matches.isEmpty() ? Optional.of(name) : unknown;
         }
         // An unknown name is either an already removed member or a typo.
-        List<ListedMember> silent =
-                cluster.listed().stream()
-                        .filter(m -> isUnavailable(m, cluster) && !found.contains(m))
-                        .filter(m -> !learnerHosts.containsKey(m.id()))
-                        .toList();
+        List<ListedMember> silent = cluster.listed().stream()
+                .filter(m -> isUnavailable(m, cluster) && !found.contains(m))
+                .filter(m -> !learnerHosts.containsKey(m.id()))
+                .toList();
         if (unknown.isPresent() && !silent.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "no member is named " + unknown.get())
                     .why("not serving: " + names(silent))
-                    .help(
-                            "use the name from the member list: -e etcd_remove="
-                                    + name(silent.getFirst()));
+                    .help("use the name from the member list: -e etcd_remove=" + name(silent.getFirst()));
         }
         return new MembersToRemove(names, found, cluster, learnerHosts);
     }
@@ -89,7 +79,8 @@ record MembersToRemove(
     /** The member to remove on a host, if any. */
     Optional<ListedMember> on(String host) {
         return cluster.on(host)
-                .flatMap(a -> listed.stream().filter(m -> m.id() == a.status().id()).findFirst());
+                .flatMap(a ->
+                        listed.stream().filter(m -> m.id() == a.status().id()).findFirst());
     }
 
     /** Whether a host belongs to a member to remove, which may have left already. */
@@ -112,7 +103,9 @@ record MembersToRemove(
 
     /** The number of hosts in the play that keep or get a member. */
     long stayingHosts() {
-        return cluster.reports().stream().filter(report -> !concern(report.host())).count();
+        return cluster.reports().stream()
+                .filter(report -> !concern(report.host()))
+                .count();
     }
 
     /** The member's name, or its id if it has no name yet. */
@@ -123,11 +116,7 @@ record MembersToRemove(
     /** Formats members for messages, each with its id. */
     static String names(List<ListedMember> members) {
         return members.stream()
-                .map(m ->
-                        (m.name().isEmpty() ? "not yet started" : m.name())
-                                + " ("
-                                + MemberStatus.hex(m.id())
-                                + ")")
+                .map(m -> (m.name().isEmpty() ? "not yet started" : m.name()) + " (" + MemberStatus.hex(m.id()) + ")")
                 .collect(Collectors.joining(", "));
     }
 }

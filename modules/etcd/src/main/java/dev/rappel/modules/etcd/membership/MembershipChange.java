@@ -33,15 +33,14 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** Errors that are worth retrying. */
-    private static final Set<Failure.Reason> TRANSIENT =
-            Set.of(
-                    EtcdError.UNHEALTHY_CLUSTER,
-                    EtcdError.NOT_ENOUGH_STARTED_MEMBERS,
-                    EtcdError.LEARNER_NOT_READY,
-                    EtcdError.NO_LEADER,
-                    EtcdError.LEADER_CHANGED,
-                    EtcdError.REQUEST_TIMED_OUT,
-                    RpcReason.TIMEOUT);
+    private static final Set<Failure.Reason> TRANSIENT = Set.of(
+            EtcdError.UNHEALTHY_CLUSTER,
+            EtcdError.NOT_ENOUGH_STARTED_MEMBERS,
+            EtcdError.LEARNER_NOT_READY,
+            EtcdError.NO_LEADER,
+            EtcdError.LEADER_CHANGED,
+            EtcdError.REQUEST_TIMED_OUT,
+            RpcReason.TIMEOUT);
 
     /** One attempt at the change. */
     interface Call {
@@ -54,16 +53,14 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      * @param done whether the member list reflects the change; checked before each attempt, because
      *     an unanswered request may still have been applied
      */
-    void until(Predicate<List<ListedMember>> done, Duration timeout, Call call)
-            throws Failure, InterruptedException {
+    void until(Predicate<List<ListedMember>> done, Duration timeout, Call call) throws Failure, InterruptedException {
         Countdown countdown = new Countdown(timeout);
         while (true) {
             ClusterState cluster = ClusterQuery.at(host, connections);
             if (!cluster.listed().isEmpty() && done.test(cluster.listed())) {
                 return;
             }
-            try (EtcdClient member =
-                    MemberConnector.open(coordinator(cluster, host.partitionHosts()), connections)) {
+            try (EtcdClient member = MemberConnector.open(coordinator(cluster, host.partitionHosts()), connections)) {
                 call.to(member);
             } catch (Failure refused) {
 
@@ -83,18 +80,12 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      * may still need the leaving member's vote.
      */
     void remove(long id) throws Failure, InterruptedException {
-        until(
-                list -> list.stream().noneMatch(m -> m.id() == id),
-                REMOVAL_TIMEOUT,
-                member -> member.remove(id));
+        until(list -> list.stream().noneMatch(m -> m.id() == id), REMOVAL_TIMEOUT, member -> member.remove(id));
         Countdown countdown = new Countdown(REMOVAL_TIMEOUT);
         while (!isKnown(ClusterQuery.at(host, connections), id)) {
             if (countdown.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, "the cluster membership was not changed")
-                        .why(
-                                "no other member has applied the removal of "
-                                        + MemberStatus.hex(id)
-                                        + " yet")
+                        .why("no other member has applied the removal of " + MemberStatus.hex(id) + " yet")
                         .help("check the cluster: etcdctl member list");
             }
             host.pause(POLL_INTERVAL);
@@ -106,8 +97,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
         return cluster.answered().stream()
                 .filter(a -> a.status().id() != removed && !a.status().learner())
                 .map(MemberReport.Answered::members)
-                .anyMatch(
-                        list -> !list.isEmpty() && list.stream().noneMatch(m -> m.id() == removed));
+                .anyMatch(list -> !list.isEmpty() && list.stream().noneMatch(m -> m.id() == removed));
     }
 
     /**
@@ -121,9 +111,8 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                 .filter(v -> leader.equals(Optional.of(v.name())))
                 .findFirst()
                 .or(() -> voters.stream().findFirst())
-                .orElseThrow(() ->
-                        Failure.of(Failure.Kind.REFUSED, "cannot change the cluster membership")
-                                .reason(EtcdError.NO_LEADER)
-                                .why("no voting member is serving"));
+                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "cannot change the cluster membership")
+                        .reason(EtcdError.NO_LEADER)
+                        .why("no voting member is serving"));
     }
 }

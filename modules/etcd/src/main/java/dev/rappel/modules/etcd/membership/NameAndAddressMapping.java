@@ -23,9 +23,7 @@ import java.util.stream.Stream;
  * @param listening the IP addresses that it listens on
  */
 record NameAndAddressMapping(
-        SequencedMap<String, String> names,
-        Map<String, String> addresses,
-        Map<String, String> listening) {
+        SequencedMap<String, String> names, Map<String, String> addresses, Map<String, String> listening) {
     private static final String URLS = "-urls";
     private static final String LISTEN = "listen-";
 
@@ -33,8 +31,7 @@ record NameAndAddressMapping(
      * The hosts in a member's advertised URLs, excluding local addresses that are the same on every
      * member.
      */
-    static SequencedSet<String> advertisedHosts(MemberConfig config, List<String> peerUrls)
-            throws Failure {
+    static SequencedSet<String> advertisedHosts(MemberConfig config, List<String> peerUrls) throws Failure {
         return hosts(Stream.concat(peerUrls.stream(), urls(config, false)).toList());
     }
 
@@ -46,8 +43,7 @@ record NameAndAddressMapping(
     private static Stream<String> urls(MemberConfig config, boolean listen) {
         return config.settings().stream()
                 .filter(setting ->
-                        setting.name().endsWith(URLS)
-                                && setting.name().startsWith(LISTEN) == listen)
+                        setting.name().endsWith(URLS) && setting.name().startsWith(LISTEN) == listen)
                 .flatMap(setting -> Stream.of(setting.value().split(",", -1)))
                 .filter(url -> url.strip().startsWith("http"));
     }
@@ -89,14 +85,10 @@ record NameAndAddressMapping(
 
     private static String replaceHost(String url, Map<String, String> hosts) {
         for (Map.Entry<String, String> address : hosts.entrySet()) {
-            String host =
-                    address.getValue().contains(":")
-                            ? "[" + address.getValue() + "]"
-                            : address.getValue();
-            String now =
-                    url.replaceFirst(
-                            "://\\[?" + Pattern.quote(address.getKey()) + "]?(?=[:/]|$)",
-                            Matcher.quoteReplacement("://" + host));
+            String host = address.getValue().contains(":") ? "[" + address.getValue() + "]" : address.getValue();
+            String now = url.replaceFirst(
+                    "://\\[?" + Pattern.quote(address.getKey()) + "]?(?=[:/]|$)",
+                    Matcher.quoteReplacement("://" + host));
             if (!now.equals(url)) {
                 return now;
             }
@@ -113,10 +105,9 @@ record NameAndAddressMapping(
     /** Replaces whole-word occurrences of the first name that matches. */
     String name(String text) {
         for (Map.Entry<String, String> name : names.entrySet()) {
-            String now =
-                    text.replaceAll(
-                            "(?<![A-Za-z0-9])" + Pattern.quote(name.getKey()) + "(?![A-Za-z0-9])",
-                            Matcher.quoteReplacement(name.getValue()));
+            String now = text.replaceAll(
+                    "(?<![A-Za-z0-9])" + Pattern.quote(name.getKey()) + "(?![A-Za-z0-9])",
+                    Matcher.quoteReplacement(name.getValue()));
             if (!now.equals(text)) {
                 return now;
             }

@@ -28,10 +28,7 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
      * @param learnerUrls the URLs with which an earlier run added the new member; empty if none did
      */
     NameAndAddressMapping map(
-            SequencedMap<String, String> names,
-            MemberConfig config,
-            List<String> peerUrls,
-            List<String> learnerUrls)
+            SequencedMap<String, String> names, MemberConfig config, List<String> peerUrls, List<String> learnerUrls)
             throws Failure, InterruptedException {
         NameAndAddressMapping named = new NameAndAddressMapping(names, Map.of(), Map.of());
         Map<String, String> advertised = new LinkedHashMap<>();
@@ -45,10 +42,7 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
         Map<String, String> listening = new LinkedHashMap<>();
         Set<String> listenHosts = NameAndAddressMapping.listenHosts(config);
         for (String old : NameAndAddressMapping.advertisedHosts(config, peerUrls)) {
-            String now =
-                    advertised.containsKey(old)
-                            ? advertised.get(old)
-                            : advertise(old, named.name(old));
+            String now = advertised.containsKey(old) ? advertised.get(old) : advertise(old, named.name(old));
             advertised.put(old, now);
             List<String> resolved = resolveOnSource(now);
             for (HostRoute route : HostRoute.to(host, old)) {
@@ -69,31 +63,26 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
         if (given.isPresent()) {
             return given.get();
         }
-        return NameAndAddressMapping.isAddress(old) || renamed.equals(old)
-                ? routeSource(old)
-                : renamed;
+        return NameAndAddressMapping.isAddress(old) || renamed.equals(old) ? routeSource(old) : renamed;
     }
 
     /**
      * The peers' view counts: on the host itself, its name often resolves to a loopback address.
      */
     private List<String> resolveOnSource(String name) throws Failure, InterruptedException {
-        List<String> addresses =
-                NameAndAddressMapping.isAddress(name)
-                        ? List.of(name)
-                        : HostRoute.to(source, name).stream().map(HostRoute::address).toList();
+        List<String> addresses = NameAndAddressMapping.isAddress(name)
+                ? List.of(name)
+                : HostRoute.to(source, name).stream().map(HostRoute::address).toList();
         if (addresses.isEmpty()) {
             throw refused(
                     "%s does not resolve on %s, so the members could not reach %s"
                             .formatted(name, source.name(), host.name()),
-                    "add the name to DNS, or set etcd_address for %s in the inventory"
-                            .formatted(host.name()));
+                    "add the name to DNS, or set etcd_address for %s in the inventory".formatted(host.name()));
         }
         return addresses;
     }
 
-    private String ownAddress(String advertised, List<String> resolved)
-            throws Failure, InterruptedException {
+    private String ownAddress(String advertised, List<String> resolved) throws Failure, InterruptedException {
         List<HostRoute> routes = new ArrayList<>();
         for (String address : resolved) {
             routes.addAll(HostRoute.to(host, address));
@@ -103,18 +92,15 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
                 .findFirst()
                 .or(() -> routes.stream().filter(route -> !route.isRemote()).findFirst())
                 .map(HostRoute::address)
-                .orElseThrow(() ->
-                        refused(
-                                "%s is not an address of %s, so etcd could not listen on it"
-                                        .formatted(advertised, host.name()),
-                                "set etcd_address to a name or address of that host"));
+                .orElseThrow(() -> refused(
+                        "%s is not an address of %s, so etcd could not listen on it".formatted(advertised, host.name()),
+                        "set etcd_address to a name or address of that host"));
     }
 
     /** For a listener that the source does not advertise, as behind NAT or a load balancer. */
     private String unadvertised(String old) throws Failure, InterruptedException {
         Optional<String> own = given.filter(NameAndAddressMapping::isAddress);
-        return own.isPresent()
-                        && HostRoute.to(host, own.get()).stream().noneMatch(HostRoute::isRemote)
+        return own.isPresent() && HostRoute.to(host, own.get()).stream().noneMatch(HostRoute::isRemote)
                 ? own.get()
                 : routeSource(old);
     }
@@ -123,11 +109,9 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
         return HostRoute.to(host, other).stream()
                 .flatMap(route -> route.source().stream())
                 .findFirst()
-                .orElseThrow(() ->
-                        refused(
-                                "cannot determine the source address from which the host reaches "
-                                        + other,
-                                "set etcd_address for it in the inventory"));
+                .orElseThrow(() -> refused(
+                        "cannot determine the source address from which the host reaches " + other,
+                        "set etcd_address for it in the inventory"));
     }
 
     /** Checks that the new host can resolve the names of its peers. */
@@ -136,15 +120,13 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
             boolean resolves = false;
             for (String url : peer.peerUrls()) {
                 String name = Endpoint.Url.parse(url).host();
-                resolves =
-                        resolves
-                                || NameAndAddressMapping.isAddress(name)
-                                || !HostRoute.to(host, name).isEmpty();
+                resolves = resolves
+                        || NameAndAddressMapping.isAddress(name)
+                        || !HostRoute.to(host, name).isEmpty();
             }
             if (!resolves) {
                 throw refused(
-                        "%s cannot resolve %s"
-                                .formatted(host.name(), String.join(", ", peer.peerUrls())),
+                        "%s cannot resolve %s".formatted(host.name(), String.join(", ", peer.peerUrls())),
                         "fix DNS or /etc/hosts on " + host.name());
             }
         }

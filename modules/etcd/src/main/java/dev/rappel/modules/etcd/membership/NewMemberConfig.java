@@ -25,44 +25,34 @@ import java.util.regex.Pattern;
  * @param files the texts that differ from the source's, by path
  * @param flags all options as flags, for the binary to parse
  */
-record NewMemberConfig(
-        MemberConfig config, SequencedMap<String, String> files, List<String> flags) {
+record NewMemberConfig(MemberConfig config, SequencedMap<String, String> files, List<String> flags) {
     /**
      * etcd rejects every kind of discovery beside {@code initial-cluster}, and a discovery token
      * without endpoints (server/embed/config.go, {@code Validate}).
      */
     private static final Pattern DISCOVERY =
-            Pattern.compile(
-                    "discovery(-(srv|endpoints|token|config|cert|key|cacert|user|password))?");
+            Pattern.compile("discovery(-(srv|endpoints|token|config|cert|key|cacert|user|password))?");
 
     /**
      * @param initialCluster the value of {@code --initial-cluster}
      */
     static NewMemberConfig derive(
-            MemberConfig source,
-            MinorVersion minor,
-            NameAndAddressMapping mapping,
-            String initialCluster)
+            MemberConfig source, MinorVersion minor, NameAndAddressMapping mapping, String initialCluster)
             throws Failure {
-        NewMemberConfig base =
-                new NewMemberConfig(source, new LinkedHashMap<>(), List.of())
-                        .apply(
-                                OptionRemover.remove(source, minor, DISCOVERY.asMatchPredicate()),
-                                minor);
+        NewMemberConfig base = new NewMemberConfig(source, new LinkedHashMap<>(), List.of())
+                .apply(OptionRemover.remove(source, minor, DISCOVERY.asMatchPredicate()), minor);
         Map<String, String> options = new LinkedHashMap<>();
         for (ConfigSetting setting : base.config.settings()) {
             base.config
                     .value(setting.name())
                     .filter(value -> !mapping.of(setting.name(), value).equals(value))
-                    .ifPresent(value ->
-                            options.put(setting.name(), mapping.of(setting.name(), value)));
+                    .ifPresent(value -> options.put(setting.name(), mapping.of(setting.name(), value)));
         }
         options.put("initial-cluster", initialCluster);
         options.put("initial-cluster-state", "existing");
         // With this option the member would remove all others at its second start.
         source.value("force-new-cluster").ifPresent(_ -> options.put("force-new-cluster", "false"));
-        return base.apply(
-                OptionSetter.set(base.config, minor, options, "of the new member"), minor);
+        return base.apply(OptionSetter.set(base.config, minor, options, "of the new member"), minor);
     }
 
     private NewMemberConfig apply(ConfigTranslation change, MinorVersion minor) throws Failure {
@@ -73,25 +63,19 @@ record NewMemberConfig(
         }
         SequencedMap<String, String> texts = new LinkedHashMap<>(files);
         change.files().forEach(file -> texts.put(file.path(), file.after()));
-        return new NewMemberConfig(
-                MemberConfig.of(withTexts(config.source(), texts), minor), texts, change.flags());
+        return new NewMemberConfig(MemberConfig.of(withTexts(config.source(), texts), minor), texts, change.flags());
     }
 
     private static ConfigSources withTexts(ConfigSources old, Map<String, String> texts) {
         Map<String, String> unused = new LinkedHashMap<>(texts);
-        UnaryOperator<ConfigSources.TextFile> update =
-                file ->
-                        new ConfigSources.TextFile(
-                                file.path(),
-                                Objects.requireNonNullElse(
-                                        unused.remove(file.path()), file.text()));
+        UnaryOperator<ConfigSources.TextFile> update = file -> new ConfigSources.TextFile(
+                file.path(), Objects.requireNonNullElse(unused.remove(file.path()), file.text()));
         List<ConfigSources.TextFile> units = new ArrayList<>(old.unitFiles());
         units.replaceAll(update);
         List<ConfigSources.TextFile> environment = new ArrayList<>(old.environmentFiles());
         environment.replaceAll(update);
         Map<String, String> configFiles = new HashMap<>(old.configFiles());
-        configFiles.replaceAll(
-                (path, text) -> Objects.requireNonNullElse(unused.remove(path), text));
+        configFiles.replaceAll((path, text) -> Objects.requireNonNullElse(unused.remove(path), text));
         // The only file that a change creates is a drop-in.
         unused.forEach((path, text) -> units.add(new ConfigSources.TextFile(path, text)));
         return new ConfigSources(

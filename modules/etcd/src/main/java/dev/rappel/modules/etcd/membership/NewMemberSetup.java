@@ -68,8 +68,7 @@ final class NewMemberSetup {
      * @param text the content to show in a diff
      * @param changed whether the content differs from the source's
      */
-    private record NewFile(
-            String like, FileContent content, Optional<Value> text, boolean changed) {
+    private record NewFile(String like, FileContent content, Optional<Value> text, boolean changed) {
         NewFile(String like, FileContent content) {
             this(like, content, Optional.empty(), false);
         }
@@ -116,15 +115,13 @@ final class NewMemberSetup {
         try {
             return switch (file == null ? null : file.content()) {
                 case FileContent.Local(Path local, var _, var _) ->
-                        Optional.of(new PemReader(local.toString(), Files.readAllBytes(local)));
+                    Optional.of(new PemReader(local.toString(), Files.readAllBytes(local)));
                 case FileContent.Inline(Value.Text(String text), var _, var _) ->
-                        Optional.of(new PemReader(path, text));
-                case null, default ->
-                        host.read(path, MAX_FILE_SIZE).map(bytes -> new PemReader(path, bytes));
+                    Optional.of(new PemReader(path, text));
+                case null, default -> host.read(path, MAX_FILE_SIZE).map(bytes -> new PemReader(path, bytes));
             };
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read " + path)
-                    .why(String.valueOf(e.getMessage()));
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + path).why(String.valueOf(e.getMessage()));
         }
     }
 
@@ -144,22 +141,16 @@ final class NewMemberSetup {
             switch (found.role()) {
                 case LINK -> links.put(found.path(), found.text());
                 case SCRIPT, TRUSTED ->
-                        addCopy(
-                                found.path(),
-                                found.path(),
-                                false); // discovery does not read their content
+                    addCopy(found.path(), found.path(), false); // discovery does not read their content
                 case MANIFEST ->
-                        throw Failure.of(
-                                        Failure.Kind.REFUSED,
-                                        "the member on "
-                                                + source.name()
-                                                + " is managed by kubeadm, which must add new members")
-                                .help("run kubeadm join --control-plane on " + host.name());
+                    throw Failure.of(
+                                    Failure.Kind.REFUSED,
+                                    "the member on "
+                                            + source.name()
+                                            + " is managed by kubeadm, which must add new members")
+                            .help("run kubeadm join --control-plane on " + host.name());
                 case UNIT, ENVIRONMENT, CONFIG ->
-                        addText(
-                                found.path(),
-                                changed == null ? found.text() : changed,
-                                changed != null);
+                    addText(found.path(), changed == null ? found.text() : changed, changed != null);
             }
         }
         texts.forEach((path, text) -> addText(path, text, true));
@@ -167,13 +158,11 @@ final class NewMemberSetup {
 
     private void addText(String path, String text, boolean changed) {
         Value value = ConfigFileInstaller.text(text);
-        files.put(
-                path, new NewFile(path, FileContent.Inline.of(value), Optional.of(value), changed));
+        files.put(path, new NewFile(path, FileContent.Inline.of(value), Optional.of(value), changed));
     }
 
     /** Copies a file byte for byte, unless the operator has provided one for the new host. */
-    private void addCopy(String like, String path, boolean secret)
-            throws Failure, InterruptedException {
+    private void addCopy(String like, String path, boolean secret) throws Failure, InterruptedException {
         if (paths().contains(path)) {
             return;
         }
@@ -182,19 +171,12 @@ final class NewMemberSetup {
             files.put(path, new NewFile(like, LocalCertificateDirectory.content(given.get())));
             return;
         }
-        byte[] bytes =
-                source.read(like, MAX_FILE_SIZE)
-                        .orElseThrow(() ->
-                                Failure.of(
-                                        Failure.Kind.FAILED,
-                                        "cannot find " + like + " on " + source.name()));
+        byte[] bytes = source.read(like, MAX_FILE_SIZE)
+                .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "cannot find " + like + " on " + source.name()));
         String text = new String(bytes, StandardCharsets.UTF_8);
         if (text.indexOf(0) < 0 && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
             Value value = new Value.Text(text);
-            files.put(
-                    path,
-                    new NewFile(
-                            like, FileContent.Inline.of(secret ? new Value.Secret(value) : value)));
+            files.put(path, new NewFile(like, FileContent.Inline.of(secret ? new Value.Secret(value) : value)));
         } else {
             binaryFiles.put(path, new BinaryFile(like, Sha256.of(bytes)));
         }
@@ -216,9 +198,7 @@ final class NewMemberSetup {
             }
             // A file with the source's name at the top of the directory is the source's own.
             Optional<Path> given =
-                    certificates
-                            .find(host.name(), now)
-                            .or(() -> certificates.findOwn(host.name(), path));
+                    certificates.find(host.name(), now).or(() -> certificates.findOwn(host.name(), path));
             if (given.isPresent()) {
                 files.put(now, new NewFile(path, LocalCertificateDirectory.content(given.get())));
             } else {
@@ -276,74 +256,64 @@ final class NewMemberSetup {
         });
         binaryFiles.forEach((path, file) -> {
             if (!hostState.has(path, file.sha256())) {
-                acts.add(
-                        Act.quiet(
-                                        Act.Kind.CREATE,
-                                        path,
-                                        "as on "
-                                                + source.name()
-                                                + ", "
-                                                + sourceOwnership.of(file.like()).describe())
-                                .having(
-                                        List.of(
-                                                new JoinStep.CopyFile(
-                                                        source.name(),
-                                                        file.like(),
-                                                        path,
-                                                        sourceOwnership.of(file.like())))));
+                acts.add(Act.quiet(
+                                Act.Kind.CREATE,
+                                path,
+                                "as on "
+                                        + source.name()
+                                        + ", "
+                                        + sourceOwnership.of(file.like()).describe())
+                        .having(List.of(new JoinStep.CopyFile(
+                                source.name(), file.like(), path, sourceOwnership.of(file.like())))));
             }
         });
         // The member's user may be allowed to write its log, but not to create it.
         for (String log : references.logs()) {
-            if (sourceOwnership.permissions().containsKey(log) && !hostState.files().containsKey(log)) {
+            if (sourceOwnership.permissions().containsKey(log)
+                    && !hostState.files().containsKey(log)) {
                 MemberFileOwnership.Permissions rights = sourceOwnership.of(log);
-                acts.add(
-                        Act.quiet(
-                                Act.Kind.CREATE,
+                acts.add(Act.quiet(
+                        Act.Kind.CREATE,
+                        log,
+                        "empty log file, " + rights.describe(),
+                        new Step.Put(new Upload(
+                                FileContent.Inline.of(new Value.Text("")),
                                 log,
-                                "empty log file, " + rights.describe(),
-                                new Step.Put(
-                                        new Upload(
-                                                FileContent.Inline.of(new Value.Text("")),
-                                                log,
-                                                rights.mode(),
-                                                Optional.of(rights.owner())))));
+                                rights.mode(),
+                                Optional.of(rights.owner())))));
             }
         }
         links.forEach((name, to) -> {
             if (!hostState.files().containsKey(name)) {
-                acts.add(
-                        Act.quiet(
-                                Act.Kind.CREATE,
-                                name,
-                                "link to " + to,
-                                ScriptFactory.step("ln -sfn -- \"$1\" \"$2\"", to, name)));
+                acts.add(Act.quiet(
+                        Act.Kind.CREATE,
+                        name,
+                        "link to " + to,
+                        ScriptFactory.step("ln -sfn -- \"$1\" \"$2\"", to, name)));
             }
         });
         // Sorted, because a saved plan is compared with the acts of the run.
-        new TreeMap<>(member.programs())
-                .forEach((_, program) -> {
-                    if (!hostState.has(program.path(), program.sha256())) {
-                        acts.add(copyBinary(program));
-                    }
-                });
+        new TreeMap<>(member.programs()).forEach((_, program) -> {
+            if (!hostState.has(program.path(), program.sha256())) {
+                acts.add(copyBinary(program));
+            }
+        });
         return acts;
     }
 
     private void checkCertificates(JoiningHostState hostState) throws Failure {
-        List<String> missing =
-                notGiven.entrySet().stream()
-                        .filter(e -> !hostState.files().containsKey(e.getKey()))
-                        .map(Map.Entry::getValue)
-                        .toList();
+        List<String> missing = notGiven.entrySet().stream()
+                .filter(e -> !hostState.files().containsKey(e.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
         if (!missing.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, host.name() + " has no certificates")
                     .why("missing " + String.join(", ", missing))
-                    .help(
-                            "issue them for "
-                                    + String.join(
-                                            ", ", new LinkedHashSet<>(mapping.addresses().values()))
-                                    + ", and pass their directory: -e etcd_certificates=DIR");
+                    .help("issue them for "
+                            + String.join(
+                                    ", ",
+                                    new LinkedHashSet<>(mapping.addresses().values()))
+                            + ", and pass their directory: -e etcd_certificates=DIR");
         }
     }
 
@@ -352,9 +322,7 @@ final class NewMemberSetup {
                 Act.Kind.CREATE,
                 "user " + user.getFirst(),
                 "runs etcd",
-                ScriptFactory.step(
-                        ScriptFactory.text(NewMemberSetup.class, "user.sh"),
-                        user.toArray(String[]::new)));
+                ScriptFactory.step(ScriptFactory.text(NewMemberSetup.class, "user.sh"), user.toArray(String[]::new)));
     }
 
     private Optional<Act> directories(MemberFileOwnership sourceOwnership, JoiningHostState hostState) {
@@ -371,31 +339,24 @@ final class NewMemberSetup {
         });
         return created.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Act.quiet(
-                                Act.Kind.CREATE,
-                                String.join(", ", created),
-                                "as on " + source.name() + ": " + String.join("; ", described),
-                                ScriptFactory.step(
-                                        ScriptFactory.text(NewMemberSetup.class, "folders.sh"),
-                                        arguments.toArray(String[]::new))));
+                : Optional.of(Act.quiet(
+                        Act.Kind.CREATE,
+                        String.join(", ", created),
+                        "as on " + source.name() + ": " + String.join("; ", described),
+                        ScriptFactory.step(
+                                ScriptFactory.text(NewMemberSetup.class, "folders.sh"),
+                                arguments.toArray(String[]::new))));
     }
 
     private Act file(String path, NewFile file, MemberFileOwnership.Permissions rights) {
-        Step put =
-                new Step.Put(
-                        new Upload(
-                                file.content(), path, rights.mode(), Optional.of(rights.owner())));
-        String from =
-                file.content() instanceof FileContent.Local(var local, var _, var _)
-                        ? "from " + local
-                        : "as on " + source.name();
+        Step put = new Step.Put(new Upload(file.content(), path, rights.mode(), Optional.of(rights.owner())));
+        String from = file.content() instanceof FileContent.Local(var local, var _, var _)
+                ? "from " + local
+                : "as on " + source.name();
         return new Act(
                         Act.Kind.CREATE,
                         path,
-                        from
-                                + (file.changed() ? ", with its own names and addresses, " : ", ")
-                                + rights.describe(),
+                        from + (file.changed() ? ", with its own names and addresses, " : ", ") + rights.describe(),
                         file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
                         false,
                         List.of(put))
@@ -413,9 +374,6 @@ final class NewMemberSetup {
                                 + source.name()
                                 + ", "
                                 + rights.describe())
-                .having(
-                        List.of(
-                                new JoinStep.CopyFile(
-                                        source.name(), program.path(), program.path(), rights)));
+                .having(List.of(new JoinStep.CopyFile(source.name(), program.path(), program.path(), rights)));
     }
 }

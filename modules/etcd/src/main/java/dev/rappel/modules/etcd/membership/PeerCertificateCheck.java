@@ -20,10 +20,8 @@ import java.util.Optional;
  * @param certificate the certificate that the member will present, with its {@code key}
  * @param authorities the CAs that it verifies its peers with; empty if it does not verify them
  */
-record PeerCertificateCheck(
-        HostAccess host, PemReader certificate, PemReader key, Optional<PemReader> authorities) {
-    private static final String RENEW =
-            "have a CA that the members trust issue a new certificate for ";
+record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader key, Optional<PemReader> authorities) {
+    private static final String RENEW = "have a CA that the members trust issue a new certificate for ";
 
     /**
      * Checks that the certificate is valid for incoming peer connections.
@@ -41,9 +39,7 @@ record PeerCertificateCheck(
                         "not valid for %s, only for %s"
                                 .formatted(
                                         url.host(),
-                                        names.names().isEmpty()
-                                                ? "no address"
-                                                : String.join(", ", names.names())),
+                                        names.names().isEmpty() ? "no address" : String.join(", ", names.names())),
                         RENEW + url.host());
             }
         }
@@ -56,8 +52,7 @@ record PeerCertificateCheck(
      * @param peerUrls the new member's peer URLs, for the help text
      * @throws Failure of kind REFUSED if either side would reject the handshake
      */
-    void checkOutgoing(List<String> peerUrls, List<ListedMember> others)
-            throws Failure, InterruptedException {
+    void checkOutgoing(List<String> peerUrls, List<ListedMember> others) throws Failure, InterruptedException {
         List<X509Certificate> chain = chain();
         List<X509Certificate> trusted =
                 authorities.isPresent() ? authorities.get().certificates() : List.of();
@@ -68,14 +63,12 @@ record PeerCertificateCheck(
                 String why = refusal.get().why();
                 throw switch (refusal.get().who()) {
                     case THIS_ONE ->
-                            refused(
-                                    "rejected by %s: %s".formatted(other.name(), why),
-                                    RENEW + String.join(", ", peerUrls));
+                        refused("rejected by %s: %s".formatted(other.name(), why), RENEW + String.join(", ", peerUrls));
                     case THE_OTHER ->
-                            refused(
-                                    "the new member could not verify %s with its peer-trusted-ca-file: %s"
-                                            .formatted(other.name(), why),
-                                    "add the CA that the members trust to that file");
+                        refused(
+                                "the new member could not verify %s with its peer-trusted-ca-file: %s"
+                                        .formatted(other.name(), why),
+                                "add the CA that the members trust to that file");
                 };
             }
         }
@@ -84,9 +77,7 @@ record PeerCertificateCheck(
     private List<X509Certificate> chain() throws Failure {
         List<X509Certificate> chain = certificate.certificates();
         if (!KeyPairCheck.of(key.privateKey(), chain.getFirst().getPublicKey())) {
-            throw refused(
-                    "does not match the key %s".formatted(key.name()),
-                    "provide a matching certificate and key");
+            throw refused("does not match the key %s".formatted(key.name()), "provide a matching certificate and key");
         }
         return chain;
     }

@@ -39,8 +39,7 @@ record PeerContact(boolean connected, double receivedBytes) {
 
     private static double sum(String metrics, String name, String label, String value) {
         return metrics.lines()
-                .filter(line ->
-                        line.startsWith(name + "{") && line.contains(label + "=\"" + value + "\""))
+                .filter(line -> line.startsWith(name + "{") && line.contains(label + "=\"" + value + "\""))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
     }
@@ -54,7 +53,8 @@ record PeerContact(boolean connected, double receivedBytes) {
             Duration timeout)
             throws Failure, InterruptedException {
         List<HostAccess> witnesses = cluster.voters(host.partitionHosts());
-        List<ListedMember> voters = suspects.stream().filter(member -> !member.learner()).toList();
+        List<ListedMember> voters =
+                suspects.stream().filter(member -> !member.learner()).toList();
         return witnesses.isEmpty() || voters.isEmpty()
                 ? Optional.empty()
                 : findHeard(host, () -> read(witnesses, connections), voters, timeout);
@@ -74,45 +74,32 @@ record PeerContact(boolean connected, double receivedBytes) {
         for (Duration waited = POLL_INTERVAL; ; waited = waited.plus(POLL_INTERVAL)) {
             host.pause(POLL_INTERVAL);
             Map<String, String> now = metrics.read();
-            Optional<ListedMember> sending =
-                    suspects.stream()
-                            .filter(member -> hasSent(first, now, member.id()))
-                            .findFirst();
+            Optional<ListedMember> sending = suspects.stream()
+                    .filter(member -> hasSent(first, now, member.id()))
+                    .findFirst();
             if (sending.isPresent()) {
                 return sending;
             }
-            Optional<ListedMember> connected =
-                    suspects.stream()
-                            .filter(member ->
-                                    now.values().stream()
-                                            .anyMatch(text -> parse(text, member.id()).connected()))
-                            .findFirst();
+            Optional<ListedMember> connected = suspects.stream()
+                    .filter(member -> now.values().stream()
+                            .anyMatch(text -> parse(text, member.id()).connected()))
+                    .findFirst();
             if (connected.isEmpty() || waited.compareTo(timeout) >= 0) {
                 return connected;
             }
-            host.reportProgress(
-                    "waiting (%d/%ds): %s is still connected to its peers"
-                            .formatted(
-                                    waited.toSeconds(),
-                                    timeout.toSeconds(),
-                                    MembersToRemove.name(connected.get())));
+            host.reportProgress("waiting (%d/%ds): %s is still connected to its peers"
+                    .formatted(waited.toSeconds(), timeout.toSeconds(), MembersToRemove.name(connected.get())));
         }
     }
 
-    private static boolean hasSent(
-            Map<String, String> before, Map<String, String> after, long peer) {
+    private static boolean hasSent(Map<String, String> before, Map<String, String> after, long peer) {
         return after.entrySet().stream()
-                .anyMatch(witness ->
-                        parse(witness.getValue(), peer).receivedBytes()
-                                > parse(
-                                                before.getOrDefault(
-                                                        witness.getKey(), witness.getValue()),
-                                                peer)
-                                        .receivedBytes());
+                .anyMatch(witness -> parse(witness.getValue(), peer).receivedBytes()
+                        > parse(before.getOrDefault(witness.getKey(), witness.getValue()), peer)
+                                .receivedBytes());
     }
 
-    private static Map<String, String> read(
-            List<HostAccess> witnesses, MemberAccessByHost connections)
+    private static Map<String, String> read(List<HostAccess> witnesses, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         Map<String, String> metrics = new HashMap<>();
         for (HostAccess witness : witnesses) {
@@ -129,7 +116,7 @@ record PeerContact(boolean connected, double receivedBytes) {
                         Failure.Kind.REFUSED,
                         "%s is not lost: its peers still hear it, but it cannot be queried on a host of this play"
                                 .formatted(MembersToRemove.names(List.of(member))))
-                .help(
-                        "restore SSH access to its host and include that host in the play; to remove it as lost, stop etcd there or power the host off first");
+                .help("restore SSH access to its host and include that host in the play; to remove it as lost, stop"
+                        + " etcd there or power the host off first");
     }
 }

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
  */
 record ReferencedFiles(MemberConfig config, String directory) {
     private static final Pattern JWT_KEY = Pattern.compile("(?:^|,)(?:pub|priv)-key=([^,]+)");
-    private static final Pattern LOG_STREAM =
-            Pattern.compile("default|stdout|stderr|systemd/journal|/dev/.*|");
+    private static final Pattern LOG_STREAM = Pattern.compile("default|stdout|stderr|systemd/journal|/dev/.*|");
 
     /** The path in an option; empty if the option is not set, or only systemd can expand it. */
     Optional<String> path(String option) {
@@ -24,10 +23,9 @@ record ReferencedFiles(MemberConfig config, String directory) {
 
     /** The data directory, also where it is etcd's default. */
     Optional<String> dataDir() {
-        return absolute(
-                config.value("data-dir")
-                        .filter(value -> !value.isEmpty())
-                        .orElseGet(() -> config.value("name").orElse("default") + ".etcd"));
+        return absolute(config.value("data-dir")
+                .filter(value -> !value.isEmpty())
+                .orElseGet(() -> config.value("name").orElse("default") + ".etcd"));
     }
 
     /** CA certificates and revocation lists, which are the same on all members. */
@@ -75,8 +73,6 @@ record ReferencedFiles(MemberConfig config, String directory) {
             return Optional.empty();
         }
         return Optional.of(
-                path.startsWith("/")
-                        ? path
-                        : directory.replaceFirst("/$", "") + "/" + path.replaceFirst("^\\./", ""));
+                path.startsWith("/") ? path : directory.replaceFirst("/$", "") + "/" + path.replaceFirst("^\\./", ""));
     }
 }

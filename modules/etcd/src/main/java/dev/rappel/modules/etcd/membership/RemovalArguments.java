@@ -13,22 +13,24 @@ import java.util.stream.Stream;
 
 /** Arguments of {@code etcd.lost_member} and {@code etcd.leave}. */
 public record RemovalArguments(
-        @Doc(
-                        "The members to remove, separated by commas: names or ids from `etcdctl member list`, or host names. If omitted, no member is removed.")
-                @DefaultFromVariable(VARIABLE)
-                @ExampleValue("etcd2")
-                Optional<String> member,
-        @Doc(
-                        "How long to wait for the peers of a dead member to drop their connections to it. A member that is still connected after that is not lost.")
-                @DefaultFromVariable("etcd_lost_timeout")
-                @DefaultValue("15s")
-                @ExampleValue("1m")
-                Duration timeout,
-        @Doc(
-                        "The host's address as for `etcd.join`. Behind NAT, it identifies a learner that has not started.")
-                @DefaultFromVariable("etcd_address")
-                @ExampleValue("10.0.0.14")
-                Optional<String> address,
+        @Doc("The members to remove, separated by commas: names or ids from `etcdctl member list`, or host names."
+                + " If omitted, no member is removed.")
+        @DefaultFromVariable(VARIABLE)
+        @ExampleValue("etcd2")
+        Optional<String> member,
+
+        @Doc("How long to wait for the peers of a dead member to drop their connections to it. A member that is"
+                + " still connected after that is not lost.")
+        @DefaultFromVariable("etcd_lost_timeout")
+        @DefaultValue("15s")
+        @ExampleValue("1m")
+        Duration timeout,
+
+        @Doc("The host's address as for `etcd.join`. Behind NAT, it identifies a learner that has not started.")
+        @DefaultFromVariable("etcd_address")
+        @ExampleValue("10.0.0.14")
+        Optional<String> address,
+
         @FlattenedRecord MemberAccess access) {
     static final String VARIABLE = "etcd_remove";
 

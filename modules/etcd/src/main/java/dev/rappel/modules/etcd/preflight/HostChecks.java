@@ -17,8 +17,7 @@ final class HostChecks {
     /**
      * The unit types for which systemd tracks the member's process; etcd's own units use notify.
      */
-    private static final Set<String> UNIT_TYPES =
-            Set.of("notify", "notify-reload", "simple", "exec", "");
+    private static final Set<String> UNIT_TYPES = Set.of("notify", "notify-reload", "simple", "exec", "");
 
     /** The architectures on which etcd 3.4 starts without {@code ETCD_UNSUPPORTED_ARCH}. */
     private static final Set<String> ARCHITECTURES_OF_OLDEST = Set.of("x86_64", "ppc64le");
@@ -35,8 +34,7 @@ final class HostChecks {
     }
 
     /** Runs all checks on all hosts. */
-    static List<ClusterProblem> of(
-            PreflightContext context, PreflightArguments args, VersionStep step) {
+    static List<ClusterProblem> of(PreflightContext context, PreflightArguments args, VersionStep step) {
         HostChecks checks = new HostChecks(context, args, step);
         for (HostReport seen : context.hosts()) {
             seen.member().ifPresent(member -> checks.host(seen, member));
@@ -45,8 +43,7 @@ final class HostChecks {
     }
 
     /** Checks only for options that a rollback would lose. */
-    static List<ClusterProblem> lostOptions(
-            PreflightContext context, PreflightArguments args, VersionStep step) {
+    static List<ClusterProblem> lostOptions(PreflightContext context, PreflightArguments args, VersionStep step) {
         HostChecks checks = new HostChecks(context, args, step);
         context.hosts().forEach(checks::options);
         return checks.found;
@@ -67,19 +64,10 @@ final class HostChecks {
                 .filter(m -> m.isUnit() && !now.equals(step.to()))
                 .filter(_ -> ConfigTranslator.supports(now, step.to()))
                 .filter(m -> !m.isKeptFor(step.to(), now))
-                .ifPresent(member ->
-                        ConfigTranslator.translate(member.config(now), now, step.to())
-                                .refusals()
-                                .forEach(r ->
-                                        found.add(
-                                                new ClusterProblem(
-                                                        seen.host(),
-                                                        r.setting()
-                                                                + " ("
-                                                                + r.where()
-                                                                + "): "
-                                                                + r.why(),
-                                                        r.help()))));
+                .ifPresent(member -> ConfigTranslator.translate(member.config(now), now, step.to())
+                        .refusals()
+                        .forEach(r -> found.add(new ClusterProblem(
+                                seen.host(), r.setting() + " (" + r.where() + "): " + r.why(), r.help()))));
     }
 
     private void host(HostReport seen, DiscoveredMember member) {
@@ -95,34 +83,23 @@ final class HostChecks {
         others(seen, member);
         String type = member.property("Type");
         if (!UNIT_TYPES.contains(type)) {
-            found.add(
-                    new ClusterProblem(
-                            seen.host(),
-                            member.unit() + " has Type=" + type + ", which is not supported",
-                            "set Type=notify"));
+            found.add(new ClusterProblem(
+                    seen.host(), member.unit() + " has Type=" + type + ", which is not supported", "set Type=notify"));
         }
         context.machine()
                 .filter(machine -> !same(machine, member.arch()))
-                .ifPresent(machine ->
-                        found.add(
-                                new ClusterProblem(
-                                        seen.host(),
-                                        "its architecture is "
-                                                + member.arch()
-                                                + ", but the release is for "
-                                                + machine,
-                                        "use the release for "
-                                                + member.arch()
-                                                        .replace("x86_64", "amd64")
-                                                        .replace("aarch64", "arm64"))));
+                .ifPresent(machine -> found.add(new ClusterProblem(
+                        seen.host(),
+                        "its architecture is " + member.arch() + ", but the release is for " + machine,
+                        "use the release for "
+                                + member.arch().replace("x86_64", "amd64").replace("aarch64", "arm64"))));
         if (step.to().equals(OLDEST)
                 && !ARCHITECTURES_OF_OLDEST.contains(member.arch())
                 && !setsUnsupportedArch(member)) {
-            found.add(
-                    new ClusterProblem(
-                            seen.host(),
-                            "etcd 3.4 does not start on " + member.arch() + " by default",
-                            "set ETCD_UNSUPPORTED_ARCH in the unit's environment"));
+            found.add(new ClusterProblem(
+                    seen.host(),
+                    "etcd 3.4 does not start on " + member.arch() + " by default",
+                    "set ETCD_UNSUPPORTED_ARCH in the unit's environment"));
         }
     }
 
@@ -132,30 +109,26 @@ final class HostChecks {
         }
         seen.packaged().stream()
                 .filter(p -> !p.held())
-                .forEach(p ->
-                        found.add(
-                                new ClusterProblem(
-                                        seen.host(),
-                                        p.path()
-                                                + " belongs to the package "
-                                                + p.name()
-                                                + ", whose next upgrade would overwrite it",
-                                        p.help())));
+                .forEach(p -> found.add(new ClusterProblem(
+                        seen.host(),
+                        p.path() + " belongs to the package " + p.name() + ", whose next upgrade would overwrite it",
+                        p.help())));
     }
 
     private void others(HostReport seen, DiscoveredMember member) {
-        boolean stays =
-                member.installed().map(MinorVersion::of).filter(step.to()::equals).isPresent();
+        boolean stays = member.installed()
+                .map(MinorVersion::of)
+                .filter(step.to()::equals)
+                .isPresent();
         if (args.allowShared() || stays) {
             return;
         }
         for (String other : member.others()) {
-            found.add(
-                    new ClusterProblem(
-                            seen.host(),
-                            other
-                                    + " runs the same binary, and would use the new version at its next start",
-                            "give it a separate binary; or, if you change its version right after this, set etcd_allow_shared: true"));
+            found.add(new ClusterProblem(
+                    seen.host(),
+                    other + " runs the same binary, and would use the new version at its next start",
+                    "give it a separate binary; or, if you change its version right after this, set"
+                            + " etcd_allow_shared: true"));
         }
     }
 

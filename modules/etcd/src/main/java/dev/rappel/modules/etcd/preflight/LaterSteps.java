@@ -61,10 +61,7 @@ final class LaterSteps {
     }
 
     private static List<ClusterProblem> ofHost(
-            HostAccess host,
-            MemberAccessByHost connections,
-            MemberDiscovery discovery,
-            MinorVersion target)
+            HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery, MinorVersion target)
             throws InterruptedException {
         try {
             DiscoveredMember member = discovery.on(host, connections.of(host).unit());
@@ -74,14 +71,9 @@ final class LaterSteps {
             }
             return member.process().flatMap(DiscoveredMember.RunningMember::version).stream()
                     .flatMap(version ->
-                            VersionChangeCheck.ofLaterSteps(
-                                    member, MinorVersion.of(version), target)
-                                    .stream())
+                            VersionChangeCheck.ofLaterSteps(member, MinorVersion.of(version), target).stream())
                     .map(problem ->
-                            new ClusterProblem(
-                                    host.name(),
-                                    "a later step refuses " + problem.what(),
-                                    problem.help()))
+                            new ClusterProblem(host.name(), "a later step refuses " + problem.what(), problem.help()))
                     .toList();
         } catch (Failure unavailable) {
             return List.of(); // The first step's preflight reports why.
@@ -89,31 +81,26 @@ final class LaterSteps {
     }
 
     /** Checks the release of each step, given in order. */
-    static List<ClusterProblem> ofReleases(
-            List<LocalReleaseDirectory.Archive> releases, boolean anyPatch) {
+    static List<ClusterProblem> ofReleases(List<LocalReleaseDirectory.Archive> releases, boolean anyPatch) {
         List<ClusterProblem> problems = new ArrayList<>();
         LocalReleaseDirectory.Archive first = releases.getFirst();
         for (LocalReleaseDirectory.Archive release : releases.subList(1, releases.size())) {
             MinorVersion minor = MinorVersion.of(release.version());
             if (!anyPatch) {
-                VersionStep.tooOld(
-                                minor.towards(MinorVersion.of(first.version())), release.version())
-                        .map(problem ->
-                                new ClusterProblem(
-                                        "the step to " + minor, problem.seen(), problem.help()))
+                VersionStep.tooOld(minor.towards(MinorVersion.of(first.version())), release.version())
+                        .map(problem -> new ClusterProblem("the step to " + minor, problem.seen(), problem.help()))
                         .ifPresent(problems::add);
             }
             if (!release.architecture().equals(first.architecture())) {
-                problems.add(
-                        new ClusterProblem(
-                                "the step to " + minor,
-                                "%s is for %s, but %s is for %s"
-                                        .formatted(
-                                                release.file().getFileName(),
-                                                release.architecture(),
-                                                first.file().getFileName(),
-                                                first.architecture()),
-                                "provide all releases for the architecture of the hosts"));
+                problems.add(new ClusterProblem(
+                        "the step to " + minor,
+                        "%s is for %s, but %s is for %s"
+                                .formatted(
+                                        release.file().getFileName(),
+                                        release.architecture(),
+                                        first.file().getFileName(),
+                                        first.architecture()),
+                        "provide all releases for the architecture of the hosts"));
             }
         }
 

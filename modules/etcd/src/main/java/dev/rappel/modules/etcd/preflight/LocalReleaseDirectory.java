@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 
 /** A local directory of etcd release archives, under their upstream file names. */
 record LocalReleaseDirectory(Path path, List<Archive> archives) {
-    private static final Pattern NAME =
-            Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-([a-z0-9]+)\\.tar\\.gz");
+    private static final Pattern NAME = Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-([a-z0-9]+)\\.tar\\.gz");
 
     /** Hosts usually share the controller's architecture; a mismatch is detected later. */
     private static final String LOCAL_ARCHITECTURE =
@@ -42,8 +41,7 @@ record LocalReleaseDirectory(Path path, List<Archive> archives) {
     private static Optional<Archive> archive(Path file) {
         Matcher name = NAME.matcher(file.getFileName().toString());
         return name.matches()
-                ? VersionNumber.parse(name.group(1))
-                        .map(version -> new Archive(file, version, name.group(2)))
+                ? VersionNumber.parse(name.group(1)).map(version -> new Archive(file, version, name.group(2)))
                 : Optional.empty();
     }
 
@@ -57,8 +55,6 @@ record LocalReleaseDirectory(Path path, List<Archive> archives) {
         return archives.stream()
                 .filter(archive -> MinorVersion.of(archive.version()).equals(minor))
                 .filter(archive -> !exact || archive.version().equals(target))
-                .max(
-                        Comparator.comparing(Archive::isForThisMachine)
-                                .thenComparing(Archive::version));
+                .max(Comparator.comparing(Archive::isForThisMachine).thenComparing(Archive::version));
     }
 }

@@ -15,16 +15,13 @@ record MinimumPatches(int members, int target, String fault) {
     private static final String NO_UPGRADE_PATH = "upgrading from it is not supported";
     private static final MinimumPatches NONE = new MinimumPatches(0, 0, "");
 
-    private static final Map<String, MinimumPatches> ALL =
-            Map.of(
-                    "3.7 to 3.6", new MinimumPatches(0, 11, NO_UPGRADE_PATH),
-                    "3.6 to 3.5", new MinimumPatches(0, 32, NO_UPGRADE_PATH),
-                    "3.5 to 3.4", new MinimumPatches(3, 32, "it cannot downgrade a 3.5 cluster"),
-                    "3.4 to 3.5", new MinimumPatches(0, 32, NO_UPGRADE_PATH),
-                    "3.5 to 3.6", new MinimumPatches(32, 11, NO_UPGRADE_PATH),
-                    "3.6 to 3.7",
-                            new MinimumPatches(
-                                    11, 4, "it crashes on log entries written by 3.5 members"));
+    private static final Map<String, MinimumPatches> ALL = Map.of(
+            "3.7 to 3.6", new MinimumPatches(0, 11, NO_UPGRADE_PATH),
+            "3.6 to 3.5", new MinimumPatches(0, 32, NO_UPGRADE_PATH),
+            "3.5 to 3.4", new MinimumPatches(3, 32, "it cannot downgrade a 3.5 cluster"),
+            "3.4 to 3.5", new MinimumPatches(0, 32, NO_UPGRADE_PATH),
+            "3.5 to 3.6", new MinimumPatches(32, 11, NO_UPGRADE_PATH),
+            "3.6 to 3.7", new MinimumPatches(11, 4, "it crashes on log entries written by 3.5 members"));
 
     /**
      * Returns the minimum patches of a step. If the versions are not adjacent minors, as for a
@@ -34,8 +31,7 @@ record MinimumPatches(int members, int target, String fault) {
         if (from.isNextTo(to)) {
             return ALL.getOrDefault(from + " to " + to, NONE);
         }
-        MinorVersion before =
-                to.compareTo(from) > 0 ? new MinorVersion(to.major(), to.minor() - 1) : to.next();
+        MinorVersion before = to.compareTo(from) > 0 ? new MinorVersion(to.major(), to.minor() - 1) : to.next();
         MinimumPatches last = ALL.getOrDefault(before + " to " + to, NONE);
         return new MinimumPatches(0, last.target, last.fault);
     }

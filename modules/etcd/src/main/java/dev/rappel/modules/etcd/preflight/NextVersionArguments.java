@@ -11,18 +11,20 @@ import java.nio.file.Path;
 
 /** Arguments of {@code etcd.next_version}. */
 public record NextVersionArguments(
-        @Doc("The final version: a full version, or a minor version to use its newest release.")
-                @ExampleValue("3.7.4")
-                VersionNumber target,
-        @Doc(
-                        "The local directory with an upstream release archive (`etcd-v….tar.gz`) for each minor version along the path.")
-                @ExampleValue("releases")
-                Path archives,
+        @Doc("The final version: a full version, or a minor version to use its newest release.") @ExampleValue("3.7.4")
+        VersionNumber target,
+
+        @Doc("The local directory with an upstream release archive (`etcd-v….tar.gz`) for each minor version along"
+                + " the path.")
+        @ExampleValue("releases")
+        Path archives,
+
         @Doc("Whether patch releases with known faults are accepted; for experiments.")
-                @DefaultFromVariable("etcd_any_patch")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean anyPatch,
+        @DefaultFromVariable("etcd_any_patch")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean anyPatch,
+
         @FlattenedRecord MemberAccess access) {
     public NextVersionArguments {
         if (target.parts().size() < 2) {

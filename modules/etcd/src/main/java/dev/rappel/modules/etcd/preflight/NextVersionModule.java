@@ -29,8 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Determines the next step of a version change, which proceeds one minor version at a time. */
-public final class NextVersionModule
-        implements ReadOnlyModule<NextVersionArguments, NextVersionModule.State> {
+public final class NextVersionModule implements ReadOnlyModule<NextVersionArguments, NextVersionModule.State> {
     /**
      * The cluster's progress towards the target version.
      *
@@ -72,38 +71,34 @@ public final class NextVersionModule
      */
     private record Arrived(MinorVersion minor, Set<VersionNumber> running) implements Effect {}
 
-    public static final ModuleSpec<NextVersionArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.next_version",
-                            NextVersionArguments.class,
-                            """
-                            Determines the next step towards a version that may be several minors away, since \
-                            etcd changes one minor version at a time. A directory holds a release for each step; \
-                            a release that is missing, or that a later step would refuse, blocks the first step.\
-                            """,
-                            """
-                            - name: The first step
-                              etcd.next_version:
-                                target: 3.7.4
-                                archives: releases
-                              run_once: true
-                              register: first
-                            """)
-                    .results(
-                            text("from", "The minor that the cluster runs."),
-                            text(
-                                    "to",
-                                    "The next minor version; equal to `from` once the target is reached."),
-                            text("version", "The version to install in this step."),
-                            text("archive", "The local path of its release archive."),
-                            new DeclaredOutput(
-                                    "rollback",
-                                    ValueType.Simple.BOOL,
-                                    "Whether the step abandons an unfinished downgrade: members return to their previous binaries."),
-                            new DeclaredOutput(
-                                    "needed",
-                                    ValueType.Simple.BOOL,
-                                    "Whether the step has anything to do: it is a rollback, or some member runs another version."));
+    public static final ModuleSpec<NextVersionArguments> SPEC = ModuleSpec.of(
+                    "etcd.next_version", NextVersionArguments.class, """
+                    Determines the next step towards a version that may be several minors away, since \
+                    etcd changes one minor version at a time. A directory holds a release for each step; \
+                    a release that is missing, or that a later step would refuse, blocks the first step.\
+                    """, """
+                    - name: The first step
+                      etcd.next_version:
+                        target: 3.7.4
+                        archives: releases
+                      run_once: true
+                      register: first
+                    """)
+            .results(
+                    text("from", "The minor that the cluster runs."),
+                    text("to", "The next minor version; equal to `from` once the target is reached."),
+                    text("version", "The version to install in this step."),
+                    text("archive", "The local path of its release archive."),
+                    new DeclaredOutput(
+                            "rollback",
+                            ValueType.Simple.BOOL,
+                            "Whether the step abandons an unfinished downgrade: members return to their previous"
+                                    + " binaries."),
+                    new DeclaredOutput(
+                            "needed",
+                            ValueType.Simple.BOOL,
+                            "Whether the step has anything to do: it is a rollback, or some member runs another"
+                                    + " version."));
 
     private final MemberDiscovery discovery;
 
@@ -124,22 +119,19 @@ public final class NextVersionModule
     public ObservationMethod<State> observe(ModuleCall<NextVersionArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             List<MemberStatus> members =
-                    ClusterQuery.at(host, MemberAccessByHost.of(call, NextVersionArguments::access))
-                            .answered()
-                            .stream()
+                    ClusterQuery.at(host, MemberAccessByHost.of(call, NextVersionArguments::access)).answered().stream()
                             .map(MemberReport.Answered::status)
                             .toList();
-            Set<VersionNumber> running =
-                    members.stream()
-                            .flatMap(status -> VersionNumber.parse(status.version()).stream())
-                            .collect(Collectors.toSet());
-            Optional<MinorVersion> downgrade =
-                    members.stream()
-                            .flatMap(status -> status.downgrade().stream())
-                            .filter(MemberStatus.Downgrade::enabled)
-                            .flatMap(enabled -> MinorVersion.parse(enabled.target()).stream())
-                            .findFirst();
-            LocalReleaseDirectory releases = LocalReleaseDirectory.of(call.args().archives());
+            Set<VersionNumber> running = members.stream()
+                    .flatMap(status -> VersionNumber.parse(status.version()).stream())
+                    .collect(Collectors.toSet());
+            Optional<MinorVersion> downgrade = members.stream()
+                    .flatMap(status -> status.downgrade().stream())
+                    .filter(MemberStatus.Downgrade::enabled)
+                    .flatMap(enabled -> MinorVersion.parse(enabled.target()).stream())
+                    .findFirst();
+            LocalReleaseDirectory releases =
+                    LocalReleaseDirectory.of(call.args().archives());
             Optional<MinorVersion> abandoned = abandonedDowngrade(running, downgrade, call.args());
             MinorVersion target = MinorVersion.of(call.args().target());
             MinorVersion from = abandoned.orElseGet(() -> farthest(running, target));
@@ -148,11 +140,7 @@ public final class NextVersionModule
                     releases,
                     false,
                     LaterSteps.ofCluster(
-                            host,
-                            MemberAccessByHost.of(call, NextVersionArguments::access),
-                            discovery,
-                            from,
-                            target),
+                            host, MemberAccessByHost.of(call, NextVersionArguments::access), discovery, from, target),
                     abandoned.isPresent(),
                     running);
         });
@@ -160,9 +148,7 @@ public final class NextVersionModule
 
     private static MinorVersion farthest(Set<VersionNumber> running, MinorVersion target) {
         TreeSet<MinorVersion> minors =
-                running.stream()
-                        .map(MinorVersion::of)
-                        .collect(Collectors.toCollection(TreeSet::new));
+                running.stream().map(MinorVersion::of).collect(Collectors.toCollection(TreeSet::new));
         if (minors.isEmpty()) {
             return target;
         }
@@ -181,20 +167,17 @@ public final class NextVersionModule
             Set<VersionNumber> running, Optional<MinorVersion> enabled, NextVersionArguments args) {
         MinorVersion target = MinorVersion.of(args.target());
         MinorVersion lower = enabled.orElseGet(() -> farthest(running, target));
-        List<VersionNumber> upper =
-                running.stream()
-                        .filter(version -> MinorVersion.of(version).equals(lower.next()))
-                        .toList();
+        List<VersionNumber> upper = running.stream()
+                .filter(version -> MinorVersion.of(version).equals(lower.next()))
+                .toList();
         if (lower.compareTo(target) >= 0 || upper.isEmpty()) {
             return Optional.empty();
         }
-        boolean onlyRollback =
-                !args.anyPatch()
-                        && upper.stream()
-                                .anyMatch(version ->
-                                        (ArchiveVersionReader.isMinor(args.target())
-                                                        || version.equals(args.target()))
-                                                && VersionStep.tooOld(lower, version).isPresent());
+        boolean onlyRollback = !args.anyPatch()
+                && upper.stream()
+                        .anyMatch(version ->
+                                (ArchiveVersionReader.isMinor(args.target()) || version.equals(args.target()))
+                                        && VersionStep.tooOld(lower, version).isPresent());
         return enabled.isPresent() || onlyRollback ? Optional.of(lower) : Optional.empty();
     }
 
@@ -204,27 +187,17 @@ public final class NextVersionModule
                 .flatMap(act -> act.effects(Arrived.class))
                 .reduce((_, last) -> last)
                 .map(arrived ->
-                        new State(
-                                arrived.minor(),
-                                observed.releases(),
-                                true,
-                                List.of(),
-                                false,
-                                arrived.running()))
+                        new State(arrived.minor(), observed.releases(), true, List.of(), false, arrived.running()))
                 .orElse(observed);
     }
 
     @Override
     public Change<State> diff(State state, ModuleCall<NextVersionArguments> call) {
         VersionNumber target = call.args().target();
-        List<String> missing =
-                state.way(target)
-                        .filter(minor -> state.releases().of(minor, target).isEmpty())
-                        .map(minor ->
-                                MinorVersion.of(target).equals(minor)
-                                        ? target.written()
-                                        : minor.toString())
-                        .toList();
+        List<String> missing = state.way(target)
+                .filter(minor -> state.releases().of(minor, target).isEmpty())
+                .map(minor -> MinorVersion.of(target).equals(minor) ? target.written() : minor.toString())
+                .toList();
         if (!missing.isEmpty()) {
             return new Change.Blocked<>(
                     "no release archive of etcd "
@@ -234,12 +207,11 @@ public final class NextVersionModule
                     "download the upstream etcd-v….tar.gz into that directory");
         }
         List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
-        problems.addAll(
-                LaterSteps.ofReleases(
-                        state.way(target)
-                                .map(minor -> state.releases().of(minor, target).orElseThrow())
-                                .toList(),
-                        call.args().anyPatch()));
+        problems.addAll(LaterSteps.ofReleases(
+                state.way(target)
+                        .map(minor -> state.releases().of(minor, target).orElseThrow())
+                        .toList(),
+                call.args().anyPatch()));
         if (!problems.isEmpty() && !state.planned()) {
             return new Change.Blocked<>(ProblemsText.seen(problems), ProblemsText.help(problems));
         }
@@ -249,23 +221,13 @@ public final class NextVersionModule
             return new Change.None<>();
         }
         LocalReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
-        String description =
-                state.rollback()
-                        ? "abandon the downgrade and restore the previous binaries"
-                        : "with "
-                                + archive.file().getFileName()
-                                + (state.from().equals(to)
-                                        ? ", if a member runs another patch"
-                                        : "");
-        Act step =
-                Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
-                        .having(
-                                List.of(
-                                        new Arrived(
-                                                to,
-                                                state.rollback()
-                                                        ? Set.of()
-                                                        : Set.of(archive.version()))));
+        String description = state.rollback()
+                ? "abandon the downgrade and restore the previous binaries"
+                : "with "
+                        + archive.file().getFileName()
+                        + (state.from().equals(to) ? ", if a member runs another patch" : "");
+        Act step = Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
+                .having(List.of(new Arrived(to, state.rollback() ? Set.of() : Set.of(archive.version()))));
         return new Change.Some<>(
                 List.of(step),
                 state,
@@ -283,9 +245,7 @@ public final class NextVersionModule
                 .put("version", archive.version().written())
                 .put("archive", archive.file().toString())
                 .put("rollback", state.rollback())
-                .put(
-                        "needed",
-                        state.rollback() || !state.running().equals(Set.of(archive.version())))
+                .put("needed", state.rollback() || !state.running().equals(Set.of(archive.version())))
                 .fields();
     }
 }

@@ -13,50 +13,57 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.preflight}. */
 public record PreflightArguments(
-        @Doc(
-                        "The target version. If only a minor version is given, the archive's patch release is checked.")
-                @ExampleValue("3.6.14")
-                VersionNumber to,
-        @Doc("The minor version that the members are expected to run; any if omitted.")
-                @ExampleValue("\"3.7\"")
-                Optional<VersionNumber> from,
-        @Doc(
-                        "The local `.tar.gz` release archive to install; its binaries must match the hosts' architecture.")
-                @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
-                @InterpretedAs(ArgumentTextKind.FILE)
-                Optional<String> archive,
+        @Doc("The target version. If only a minor version is given, the archive's patch release is checked.")
+        @ExampleValue("3.6.14")
+        VersionNumber to,
+
+        @Doc("The minor version that the members are expected to run; any if omitted.") @ExampleValue("\"3.7\"")
+        Optional<VersionNumber> from,
+
+        @Doc("The local `.tar.gz` release archive to install; its binaries must match the hosts' architecture.")
+        @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
+        @InterpretedAs(ArgumentTextKind.FILE)
+        Optional<String> archive,
+
         @Doc("The image to install if the members run as static pods.")
-                @DefaultFromVariable("etcd_image")
-                @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
-                Optional<String> image,
+        @DefaultFromVariable("etcd_image")
+        @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
+        Optional<String> image,
+
         @Doc("Whether the cluster may have learners.") @DefaultValue("false") @ExampleValue("true")
-                boolean allowLearners,
-        @Doc(
-                        "Whether to replace binaries that belong to a package that is not held. The package's next upgrade overwrites them.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean allowPackaged,
-        @Doc(
-                        "Whether to replace a binary that another service also runs, such as a member of another cluster. That service uses the new version at its next start.")
-                @DefaultFromVariable("etcd_allow_shared")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean allowShared,
-        @Doc(
-                        "The free space required on the database's file system, as a multiple of the database size: a member may receive a snapshot from the leader while it still holds the old database.")
-                @DefaultFromVariable("etcd_free_space")
-                @DefaultValue("2.5")
-                @ExampleValue("1.2")
-                double freeSpace,
+        boolean allowLearners,
+
+        @Doc("Whether to replace binaries that belong to a package that is not held. The package's next upgrade"
+                + " overwrites them.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean allowPackaged,
+
+        @Doc("Whether to replace a binary that another service also runs, such as a member of another cluster. That"
+                + " service uses the new version at its next start.")
+        @DefaultFromVariable("etcd_allow_shared")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean allowShared,
+
+        @Doc("The free space required on the database's file system, as a multiple of the database size: a member"
+                + " may receive a snapshot from the leader while it still holds the old database.")
+        @DefaultFromVariable("etcd_free_space")
+        @DefaultValue("2.5")
+        @ExampleValue("1.2")
+        double freeSpace,
+
         @Doc("Whether patch releases with known faults are accepted; for experiments.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean anyPatch,
-        @Doc(
-                        "Check for a rollback to the members' previous version. Only problems that would lose data or users block it; alarms and members that are down do not.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean back,
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean anyPatch,
+
+        @Doc("Check for a rollback to the members' previous version. Only problems that would lose data or users"
+                + " block it; alarms and members that are down do not.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean back,
+
         @FlattenedRecord MemberAccess access) {
     public PreflightArguments {
         if (to.parts().size() < 2) {

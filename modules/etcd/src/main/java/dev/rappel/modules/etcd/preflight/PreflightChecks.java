@@ -32,11 +32,10 @@ final class PreflightChecks {
     private static final double MAX_CLOCK_SKEW_SECONDS = 5;
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
-    static final ClusterProblem AUTHENTICATION_ACROSS_34 =
-            new ClusterProblem(
-                    "the cluster",
-                    "authentication is on, and etcd 3.4 and 3.5 store passwords differently: users would lose theirs",
-                    "run etcdctl auth disable and delete the users first; recreate them afterwards");
+    static final ClusterProblem AUTHENTICATION_ACROSS_34 = new ClusterProblem(
+            "the cluster",
+            "authentication is on, and etcd 3.4 and 3.5 store passwords differently: users would lose theirs",
+            "run etcdctl auth disable and delete the users first; recreate them afterwards");
 
     private final PreflightContext context;
     private final PreflightArguments args;
@@ -60,11 +59,10 @@ final class PreflightChecks {
     static List<String> oneWay(PreflightContext context, PreflightArguments args) {
         MinorVersion to = MinorVersion.of(args.to());
         return context.hosts().stream()
-                .filter(h ->
-                        context.runs(h)
-                                .filter(RollbackCompatibilityCheck::isOneWay)
-                                .filter(now -> !MinorVersion.of(now).equals(to))
-                                .isPresent())
+                .filter(h -> context.runs(h)
+                        .filter(RollbackCompatibilityCheck::isOneWay)
+                        .filter(now -> !MinorVersion.of(now).equals(to))
+                        .isPresent())
                 .map(HostReport::host)
                 .toList();
     }
@@ -76,10 +74,9 @@ final class PreflightChecks {
     static Optional<String> outage(PreflightContext context, PreflightArguments args) {
         List<ListedMember> voters = context.cluster().voters();
         return voters.size() == 1 && !new PreflightChecks(context, args).hasArrived()
-                ? Optional.of(
-                        "wait while "
-                                + context.cluster().name(voters.getFirst().id())
-                                + " restarts: it is the only voter")
+                ? Optional.of("wait while "
+                        + context.cluster().name(voters.getFirst().id())
+                        + " restarts: it is the only voter")
                 : Optional.empty();
     }
 
@@ -110,27 +107,24 @@ final class PreflightChecks {
         return left(context, args) == 0
                 && context.cluster().silent().isEmpty()
                 && context.cluster().answered().stream()
-                        .allMatch(a ->
-                                MinorVersion.parse(a.clusterVersion())
-                                                .filter(step.to()::equals)
-                                                .isPresent()
-                                        && a.status()
-                                                .downgrade()
-                                                .filter(MemberStatus.Downgrade::enabled)
-                                                .isEmpty());
+                        .allMatch(a -> MinorVersion.parse(a.clusterVersion())
+                                        .filter(step.to()::equals)
+                                        .isPresent()
+                                && a.status()
+                                        .downgrade()
+                                        .filter(MemberStatus.Downgrade::enabled)
+                                        .isEmpty());
     }
 
     /** The number of hosts whose member does not run the target yet. */
     static long left(PreflightContext context, PreflightArguments args) {
         VersionNumber target = context.target(args.to());
         return context.hosts().stream()
-                .filter(h ->
-                        context.runs(h)
-                                .filter(v ->
-                                        ArchiveVersionReader.isMinor(target)
-                                                ? MinorVersion.of(v).equals(MinorVersion.of(target))
-                                                : v.equals(target))
-                                .isEmpty())
+                .filter(h -> context.runs(h)
+                        .filter(v -> ArchiveVersionReader.isMinor(target)
+                                ? MinorVersion.of(v).equals(MinorVersion.of(target))
+                                : v.equals(target))
+                        .isEmpty())
                 .count();
     }
 
@@ -141,11 +135,10 @@ final class PreflightChecks {
     private void health() {
         Set<String> reported = new LinkedHashSet<>();
         for (HostReport seen : context.hosts()) {
-            seen.trouble()
-                    .ifPresent(trouble -> {
-                        reported.add(seen.host());
-                        found.add(trouble);
-                    });
+            seen.trouble().ifPresent(trouble -> {
+                reported.add(seen.host());
+                found.add(trouble);
+            });
             if (seen.member().filter(m -> !m.isUnit()).isPresent()) {
                 reported.add(seen.host());
             }
@@ -156,11 +149,8 @@ final class PreflightChecks {
                     .map(MemberReport::host)
                     .forEach(reported::add);
             if (!crossesOldest()) {
-                found.add(
-                        new ClusterProblem(
-                                "the cluster",
-                                "authentication is on, and no user was given",
-                                AuthStatus.CREDENTIALS_HELP));
+                found.add(new ClusterProblem(
+                        "the cluster", "authentication is on, and no user was given", AuthStatus.CREDENTIALS_HELP));
             }
         }
         ClusterHealthCheck.findings(context.cluster()).stream()
@@ -189,11 +179,10 @@ final class PreflightChecks {
         } else if (crosses
                 && context.authStatus() == AuthStatus.UNKNOWN
                 && !context.cluster().answered().isEmpty()) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "cannot determine whether authentication is on; between 3.4 and 3.5 it must be off",
-                            "see etcdctl auth status"));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "cannot determine whether authentication is on; between 3.4 and 3.5 it must be off",
+                    "see etcdctl auth status"));
         }
     }
 
@@ -204,22 +193,20 @@ final class PreflightChecks {
      */
     private void pending() {
         if (context.pending() == DowngradeStatus.ON) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "a downgrade is enabled, and its 3.5 members "
-                                    + (step.to().equals(OLDEST)
-                                            ? "would stop as soon as one runs " + OLDEST
-                                            : "cannot restart until it is cancelled"),
-                            PendingDowngradeProbe.CANCEL_HELP));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "a downgrade is enabled, and its 3.5 members "
+                            + (step.to().equals(OLDEST)
+                                    ? "would stop as soon as one runs " + OLDEST
+                                    : "cannot restart until it is cancelled"),
+                    PendingDowngradeProbe.CANCEL_HELP));
         } else if (context.pending() == DowngradeStatus.UNKNOWN
                 && context.authStatus() != AuthStatus.ON
                 && context.cluster().hasQuorum()) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "cannot determine whether a downgrade is enabled",
-                            "check that the leader is stable, and run again"));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "cannot determine whether a downgrade is enabled",
+                    "check that the leader is stable, and run again"));
         }
     }
 
@@ -250,27 +237,24 @@ final class PreflightChecks {
      */
     private void twoVotersOnRollback() {
         ClusterState cluster = context.cluster();
-        boolean restartsVoter =
-                cluster.answered().stream()
-                        .filter(member -> !member.status().learner())
-                        .flatMap(member -> MinorVersion.parse(member.status().version()).stream())
-                        .anyMatch(minor -> !minor.equals(step.to()));
+        boolean restartsVoter = cluster.answered().stream()
+                .filter(member -> !member.status().learner())
+                .flatMap(member -> MinorVersion.parse(member.status().version()).stream())
+                .anyMatch(minor -> !minor.equals(step.to()));
         if (cluster.voters().size() == 2 && restartsVoter) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "it has two voters and needs both, so neither can be restarted",
-                            "add a new host to the group etcd and run etcd-replace-member.yml, then run this playbook again"));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "it has two voters and needs both, so neither can be restarted",
+                    "add a new host to the group etcd and run etcd-replace-member.yml, then run this playbook again"));
         }
     }
 
     private void members() {
         if (context.cluster().voters().size() == 2) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "it has two voters and needs both: restarting either one interrupts clients",
-                            "add a third member first, or remove one"));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "it has two voters and needs both: restarting either one interrupts clients",
+                    "add a third member first, or remove one"));
         }
         if (!args.allowLearners()) {
             context.cluster().listed().stream()
@@ -282,70 +266,59 @@ final class PreflightChecks {
             a.status()
                     .downgrade()
                     .filter(MemberStatus.Downgrade::enabled)
-                    .filter(d -> MinorVersion.parse(d.target()).filter(step.to()::equals).isEmpty())
-                    .ifPresent(d ->
-                            found.add(
-                                    new ClusterProblem(
-                                            "the cluster",
-                                            "a downgrade to "
-                                                    + d.target()
-                                                    + " is in progress, not one to "
-                                                    + step.to(),
-                                            "finish it with the playbook that started it, or roll it back: "
-                                                    + MinorVersion.parse(d.target())
-                                                            .map(MinorVersion::next)
-                                                            .orElse(step.from())
-                                                            .rollbackPlaybook())));
+                    .filter(d -> MinorVersion.parse(d.target())
+                            .filter(step.to()::equals)
+                            .isEmpty())
+                    .ifPresent(d -> found.add(new ClusterProblem(
+                            "the cluster",
+                            "a downgrade to " + d.target() + " is in progress, not one to " + step.to(),
+                            "finish it with the playbook that started it, or roll it back: "
+                                    + MinorVersion.parse(d.target())
+                                            .map(MinorVersion::next)
+                                            .orElse(step.from())
+                                            .rollbackPlaybook())));
         }
     }
 
     private void apiServers() {
         for (HostReport seen : context.hosts()) {
-            List<DiscoveredMember> others =
-                    context.hosts().stream()
-                            .filter(other -> !other.equals(seen))
-                            .flatMap(other -> other.member().stream())
-                            .toList();
+            List<DiscoveredMember> others = context.hosts().stream()
+                    .filter(other -> !other.equals(seen))
+                    .flatMap(other -> other.member().stream())
+                    .toList();
             seen.member()
                     .flatMap(member -> VersionChangeCheck.lastApiServer(member, others))
-                    .ifPresent(problem ->
-                            found.add(
-                                    new ClusterProblem(
-                                            seen.host(), problem.what(), problem.help())));
+                    .ifPresent(problem -> found.add(new ClusterProblem(seen.host(), problem.what(), problem.help())));
         }
     }
 
     /** Compares each clock with the median, so that a single wrong clock is the one reported. */
     private void clocks() {
-        double[] ahead =
-                context.hosts().stream()
-                        .filter(h -> h.member().isPresent())
-                        .mapToDouble(HostReport::ahead)
-                        .sorted()
-                        .toArray();
+        double[] ahead = context.hosts().stream()
+                .filter(h -> h.member().isPresent())
+                .mapToDouble(HostReport::ahead)
+                .sorted()
+                .toArray();
         if (ahead.length < 2) {
             return;
         }
         double median = ahead[ahead.length / 2];
-        double blur =
-                context.hosts().stream()
-                        .filter(h -> h.ahead() == median)
-                        .mapToDouble(HostReport::uncertainty)
-                        .max()
-                        .orElse(0);
+        double blur = context.hosts().stream()
+                .filter(h -> h.ahead() == median)
+                .mapToDouble(HostReport::uncertainty)
+                .max()
+                .orElse(0);
         for (HostReport seen : context.hosts()) {
             double off = seen.ahead() - median;
-            if (seen.member().isPresent()
-                    && Math.abs(off) - seen.uncertainty() - blur > MAX_CLOCK_SKEW_SECONDS) {
-                found.add(
-                        new ClusterProblem(
-                                seen.host(),
-                                String.format(
-                                        Locale.ROOT,
-                                        "its clock is about %.0f s %s the others",
-                                        Math.abs(off),
-                                        off > 0 ? "ahead of" : "behind"),
-                                "synchronize the clocks of all hosts with one time source"));
+            if (seen.member().isPresent() && Math.abs(off) - seen.uncertainty() - blur > MAX_CLOCK_SKEW_SECONDS) {
+                found.add(new ClusterProblem(
+                        seen.host(),
+                        String.format(
+                                Locale.ROOT,
+                                "its clock is about %.0f s %s the others",
+                                Math.abs(off),
+                                off > 0 ? "ahead of" : "behind"),
+                        "synchronize the clocks of all hosts with one time source"));
             }
         }
     }

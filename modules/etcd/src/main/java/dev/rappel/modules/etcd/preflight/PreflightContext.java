@@ -91,29 +91,18 @@ record PreflightContext(
                     Optional.empty());
         }
         try {
-            Optional<String> machine =
-                    Optional.of(ArchiveArchitectureReader.of(archive.get(), releases));
+            Optional<String> machine = Optional.of(ArchiveArchitectureReader.of(archive.get(), releases));
             Optional<VersionNumber> offered = ArchiveVersionReader.of(archive.get());
-            return new PreflightContext(
-                    hosts, cluster, account, pending, machine, offered, Optional.empty());
+            return new PreflightContext(hosts, cluster, account, pending, machine, offered, Optional.empty());
         } catch (Failure e) {
             ClusterProblem trouble = new ClusterProblem("the release", e.getMessage(), e.help());
             return new PreflightContext(
-                    hosts,
-                    cluster,
-                    account,
-                    pending,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(trouble));
+                    hosts, cluster, account, pending, Optional.empty(), Optional.empty(), Optional.of(trouble));
         }
     }
 
     private static HostReport inspect(
-            HostAccess host,
-            MemberAccessByHost connections,
-            MinorVersion to,
-            MemberDiscovery discovery)
+            HostAccess host, MemberAccessByHost connections, MinorVersion to, MemberDiscovery discovery)
             throws InterruptedException {
         String unit = connections.of(host).unit();
         try {
@@ -122,8 +111,7 @@ record PreflightContext(
             ScriptResult reply = host.run(discovery.askNow(unit));
             double took = (System.nanoTime() - start) / NANOS;
             DiscoveredMember member = discovery.answer(unit, reply);
-            List<HostProblem> files =
-                    new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
+            List<HostProblem> files = new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
             files.addAll(StartupPlacesCheck.findings(host, member));
             files.addAll(RevocationListCheck.findings(host, member, to));
             V2KeysCheck.problem(host, member, to).ifPresent(files::add);
@@ -137,14 +125,7 @@ record PreflightContext(
                     took / 2);
         } catch (Failure e) {
             ClusterProblem trouble = new ClusterProblem(host.name(), e.getMessage(), e.help());
-            return new HostReport(
-                    host.name(),
-                    Optional.empty(),
-                    Optional.of(trouble),
-                    List.of(),
-                    List.of(),
-                    0,
-                    0);
+            return new HostReport(host.name(), Optional.empty(), Optional.of(trouble), List.of(), List.of(), 0, 0);
         }
     }
 
@@ -154,19 +135,15 @@ record PreflightContext(
      * the raft log, and 3.4 before 3.4.31 crashes on that entry.
      */
     private static AuthStatus authStatus(
-            List<HostAccess> all,
-            List<HostReport> hosts,
-            ClusterState cluster,
-            MemberAccessByHost connections)
+            List<HostAccess> all, List<HostReport> hosts, ClusterState cluster, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         List<HostAccess> oldest = new ArrayList<>();
         boolean fragile = false;
         for (int i = 0; i < all.size(); i++) {
             HostReport seen = hosts.get(i);
-            Optional<VersionNumber> version =
-                    version(cluster, seen)
-                            .or(() -> seen.member().flatMap(DiscoveredMember::installed))
-                            .filter(v -> MinorVersion.of(v).equals(OLDEST));
+            Optional<VersionNumber> version = version(cluster, seen)
+                    .or(() -> seen.member().flatMap(DiscoveredMember::installed))
+                    .filter(v -> MinorVersion.of(v).equals(OLDEST));
             if (version.isPresent()) {
                 oldest.add(all.get(i));
                 fragile |= version.get().patch() < READS_AUTH_STATUS;
@@ -187,8 +164,7 @@ record PreflightContext(
                 .orElse(AuthStatus.UNKNOWN);
     }
 
-    private static AuthStatus authStatus(HostAccess host, MemberAccessByHost connections)
-            throws InterruptedException {
+    private static AuthStatus authStatus(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             return rpc.authStatus();
         } catch (Failure e) {

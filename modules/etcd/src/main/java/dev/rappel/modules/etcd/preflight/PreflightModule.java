@@ -44,36 +44,29 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
         }
     }
 
-    public static final ModuleSpec<PreflightArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.preflight",
-                            PreflightArguments.class,
-                            """
-                            Checks that nothing blocks a version change. The checks run on all hosts in parallel \
-                            and cover: one minor version at a time, patches with known faults, authentication, \
-                            learners, a downgrade in progress, alarms, members that are down, agreement between \
-                            the member list and the inventory, free space, the release's architecture, clocks, \
-                            units, and options that the target version lacks. All problems are reported at once, \
-                            before anything is changed. An interrupted change may resume, and a completed one \
-                            passes.\
-                            """,
-                            """
-                            - name: Run the preflight checks
-                              etcd.preflight:
-                                to: 3.6.14
-                                archive: etcd-v3.6.14-linux-amd64.tar.gz
-                              become: true
-                              run_once: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "rewrites",
-                                    new ValueType.ListType(ValueType.Simple.TEXT),
-                                    "The rewrites that will be applied to the members' configuration."),
-                            new DeclaredOutput(
-                                    "left",
-                                    ValueType.Simple.INT,
-                                    "How many members do not run that version yet."));
+    public static final ModuleSpec<PreflightArguments> SPEC = ModuleSpec.of(
+                    "etcd.preflight", PreflightArguments.class, """
+                    Checks that nothing blocks a version change. The checks run on all hosts in parallel \
+                    and cover: one minor version at a time, patches with known faults, authentication, \
+                    learners, a downgrade in progress, alarms, members that are down, agreement between \
+                    the member list and the inventory, free space, the release's architecture, clocks, \
+                    units, and options that the target version lacks. All problems are reported at once, \
+                    before anything is changed. An interrupted change may resume, and a completed one \
+                    passes.\
+                    """, """
+                    - name: Run the preflight checks
+                      etcd.preflight:
+                        to: 3.6.14
+                        archive: etcd-v3.6.14-linux-amd64.tar.gz
+                      become: true
+                      run_once: true
+                    """)
+            .results(
+                    new DeclaredOutput(
+                            "rewrites",
+                            new ValueType.ListType(ValueType.Simple.TEXT),
+                            "The rewrites that will be applied to the members' configuration."),
+                    new DeclaredOutput("left", ValueType.Simple.INT, "How many members do not run that version yet."));
 
     private final MemberDiscovery discovery;
     private final LocalReleaseCache releases;
@@ -94,20 +87,18 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<PreflightArguments> call) {
-        Optional<FileContent.Local> archive =
-                Optional.ofNullable(call.contents().get("archive"))
-                        .filter(FileContent.Local.class::isInstance)
-                        .map(FileContent.Local.class::cast);
-        return new ObservationMethod.Direct<>(host ->
-                new State(
-                        PreflightContext.at(
-                                host,
-                                MemberAccessByHost.of(call, PreflightArguments::access),
-                                archive,
-                                call.args().image(),
-                                MinorVersion.of(call.args().to()),
-                                discovery,
-                                releases)));
+        Optional<FileContent.Local> archive = Optional.ofNullable(
+                        call.contents().get("archive"))
+                .filter(FileContent.Local.class::isInstance)
+                .map(FileContent.Local.class::cast);
+        return new ObservationMethod.Direct<>(host -> new State(PreflightContext.at(
+                host,
+                MemberAccessByHost.of(call, PreflightArguments::access),
+                archive,
+                call.args().image(),
+                MinorVersion.of(call.args().to()),
+                discovery,
+                releases)));
     }
 
     @Override
@@ -121,14 +112,13 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                 .ifPresent(outage -> warnings.add(Act.quiet(Act.Kind.CHECK, "clients", outage)));
         List<String> oneWay = PreflightChecks.oneWay(state.situation, call.args());
         if (!oneWay.isEmpty()) {
-            warnings.add(
-                    Act.quiet(
-                            Act.Kind.CHECK,
-                            "way back",
-                            "no safe rollback for "
-                                    + String.join(", ", oneWay)
-                                    + ", which run a 3.4 before 3.4.32: a member that fails keeps"
-                                    + " the new version"));
+            warnings.add(Act.quiet(
+                    Act.Kind.CHECK,
+                    "way back",
+                    "no safe rollback for "
+                            + String.join(", ", oneWay)
+                            + ", which run a 3.4 before 3.4.32: a member that fails keeps"
+                            + " the new version"));
         }
         // Warnings appear once, in the plan, and block nothing.
         return warnings.isEmpty() || call.done().isPresent()
@@ -155,10 +145,9 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
     }
 
     private static Value.ListValue rewrites(State state, ModuleCall<PreflightArguments> call) {
-        return new Value.ListValue(
-                PreflightChecks.rewrites(state.situation, call.args()).stream()
-                        .<Value>map(Value.Text::new)
-                        .toList());
+        return new Value.ListValue(PreflightChecks.rewrites(state.situation, call.args()).stream()
+                .<Value>map(Value.Text::new)
+                .toList());
     }
 
     /**
@@ -168,8 +157,6 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
     @Override
     public Optional<Message> message(State state, ModuleCall<PreflightArguments> call) {
         Value.ListValue rewrites = rewrites(state, call);
-        return rewrites.items().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Message(rewrites, 1));
+        return rewrites.items().isEmpty() ? Optional.empty() : Optional.of(new Message(rewrites, 1));
     }
 }

@@ -18,7 +18,8 @@ final class ProblemsText {
         List<String> lines = new ArrayList<>();
         lines.add(findings.size() + " problems were found, and nothing was changed:");
         for (int i = 0; i < findings.size(); i++) {
-            lines.add((i + 1) + ". " + findings.get(i).who() + ": " + findings.get(i).seen());
+            lines.add((i + 1) + ". " + findings.get(i).who() + ": "
+                    + findings.get(i).seen());
         }
         return String.join("\n", lines);
     }

@@ -17,8 +17,7 @@ import java.util.TreeSet;
  * @param from the minor version that the members run, ignoring those already on the target
  * @param walkable whether the versions are equal or adjacent
  */
-record VersionStep(
-        MinorVersion from, MinorVersion to, boolean walkable, List<ClusterProblem> findings) {
+record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<ClusterProblem> findings) {
     VersionStep {
         findings = List.copyOf(findings);
     }
@@ -27,44 +26,30 @@ record VersionStep(
         MinorVersion to = MinorVersion.of(args.to());
         List<ClusterProblem> found = new ArrayList<>();
         Map<String, VersionNumber> runs = new LinkedHashMap<>();
-        context.hosts()
-                .forEach(h -> context.runs(h).ifPresent(version -> runs.put(h.host(), version)));
+        context.hosts().forEach(h -> context.runs(h).ifPresent(version -> runs.put(h.host(), version)));
         TreeSet<MinorVersion> others = new TreeSet<>();
-        runs.values().stream()
-                .map(MinorVersion::of)
-                .filter(m -> !m.equals(to))
-                .forEach(others::add);
+        runs.values().stream().map(MinorVersion::of).filter(m -> !m.equals(to)).forEach(others::add);
         Optional<MinorVersion> wanted = args.from().map(MinorVersion::of);
         if (others.size() > 1) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "its members run several minor versions: " + describe(runs),
-                            "bring all of them to one minor first"));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "its members run several minor versions: " + describe(runs),
+                    "bring all of them to one minor first"));
         } else if (wanted.isPresent() && !others.isEmpty() && !others.contains(wanted.get())) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "the playbook starts from etcd "
-                                    + wanted.get()
-                                    + ", but the members run "
-                                    + describe(runs),
-                            "use the playbook for the running version"));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "the playbook starts from etcd " + wanted.get() + ", but the members run " + describe(runs),
+                    "use the playbook for the running version"));
         }
         MinorVersion from =
-                others.isEmpty()
-                        ? wanted.filter(w -> runs.isEmpty()).orElse(to)
-                        : farthest(others, to);
+                others.isEmpty() ? wanted.filter(w -> runs.isEmpty()).orElse(to) : farthest(others, to);
         boolean near = from.equals(to) || from.isNextTo(to);
         if (!near) {
             MinorVersion next = from.towards(to);
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "from " + from + " to " + to + " is more than one minor version",
-                            "change to "
-                                    + next
-                                    + " first, or use etcd-change-version.yml for all steps"));
+            found.add(new ClusterProblem(
+                    "the cluster",
+                    "from " + from + " to " + to + " is more than one minor version",
+                    "change to " + next + " first, or use etcd-change-version.yml for all steps"));
         }
         if (!args.anyPatch()) {
             MinimumPatches minimums = MinimumPatches.of(from, to);
@@ -88,19 +73,17 @@ record VersionStep(
         if (ArchiveVersionReader.isMinor(target) || target.patch() >= minimums.target()) {
             return Optional.empty();
         }
-        String rollback =
-                from.compareTo(to) < 0
-                        ? "; to return to the "
-                                + to
-                                + " binaries that a downgrade kept on the hosts, run "
-                                + to.rollbackPlaybook()
-                                + (from.isNextTo(to) ? "" : " from " + to.towards(from))
-                        : "";
-        return Optional.of(
-                new ClusterProblem(
-                        "the target",
-                        target + " is too old a patch of " + to + ": " + minimums.fault(),
-                        "use " + to + "." + minimums.target() + " or newer" + rollback));
+        String rollback = from.compareTo(to) < 0
+                ? "; to return to the "
+                        + to
+                        + " binaries that a downgrade kept on the hosts, run "
+                        + to.rollbackPlaybook()
+                        + (from.isNextTo(to) ? "" : " from " + to.towards(from))
+                : "";
+        return Optional.of(new ClusterProblem(
+                "the target",
+                target + " is too old a patch of " + to + ": " + minimums.fault(),
+                "use " + to + "." + minimums.target() + " or newer" + rollback));
     }
 
     private static void members(
@@ -111,21 +94,19 @@ record VersionStep(
             List<ClusterProblem> found) {
         runs.forEach((host, version) -> {
             if (MinorVersion.of(version).equals(from) && version.patch() < minimums.members()) {
-                found.add(
-                        new ClusterProblem(
-                                host,
-                                "it runs " + version + ", which cannot be changed to " + to,
-                                "bring it to "
-                                        + from
-                                        + "."
-                                        + minimums.members()
-                                        + " or newer first"));
+                found.add(new ClusterProblem(
+                        host,
+                        "it runs " + version + ", which cannot be changed to " + to,
+                        "bring it to " + from + "." + minimums.members() + " or newer first"));
             }
         });
     }
 
     private static String describe(Map<String, VersionNumber> runs) {
         return String.join(
-                ", ", runs.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList());
+                ", ",
+                runs.entrySet().stream()
+                        .map(e -> e.getKey() + " " + e.getValue())
+                        .toList());
     }
 }

@@ -36,13 +36,12 @@ record ClusterLineage(List<MemberToRestore> members) {
             List<MemberToRestore> group = new ArrayList<>(List.of(left.removeFirst()));
             for (int i = 0; i < group.size(); i++) {
                 MemberToRestore member = group.get(i);
-                List<MemberToRestore> linked =
-                        left.stream()
-                                .filter(other ->
-                                        other.data().cluster().equals(member.data().cluster())
-                                                || member.awaits(other)
-                                                || other.awaits(member))
-                                .toList();
+                List<MemberToRestore> linked = left.stream()
+                        .filter(other ->
+                                other.data().cluster().equals(member.data().cluster())
+                                        || member.awaits(other)
+                                        || other.awaits(member))
+                        .toList();
                 left.removeAll(linked);
                 group.addAll(linked);
             }
@@ -69,9 +68,7 @@ record ClusterLineage(List<MemberToRestore> members) {
         }
         // A member id is a hash of the member's URLs and the cluster's token.
         Set<Long> listed =
-                snapshot.backend().members().stream()
-                        .map(ListedMember::id)
-                        .collect(Collectors.toSet());
+                snapshot.backend().members().stream().map(ListedMember::id).collect(Collectors.toSet());
         return members.stream()
                         .flatMap(member -> member.data().members().stream())
                         .anyMatch(member -> listed.contains(member.id()))
@@ -85,29 +82,25 @@ record ClusterLineage(List<MemberToRestore> members) {
     Optional<ClusterProblem> problem(SnapshotSummary snapshot, Optional<String> accepted) {
         SequencedMap<String, List<String>> clusters = clusters();
         if (clusters.size() > 1) {
-            return Optional.of(
-                    new ClusterProblem(
-                            "the hosts",
-                            "they belong to several clusters: "
-                                    + clusters.entrySet().stream()
-                                            .map(cluster ->
-                                                    String.join(", ", cluster.getValue())
-                                                            + " to "
-                                                            + cluster.getKey())
-                                            .collect(Collectors.joining("; ")),
-                            "restore one cluster at a time, and select its hosts with -l; to reuse a host of"
-                                    + " another cluster, stop its etcd and move its data away first"));
+            return Optional.of(new ClusterProblem(
+                    "the hosts",
+                    "they belong to several clusters: "
+                            + clusters.entrySet().stream()
+                                    .map(cluster -> String.join(", ", cluster.getValue()) + " to " + cluster.getKey())
+                                    .collect(Collectors.joining("; ")),
+                    "restore one cluster at a time, and select its hosts with -l; to reuse a host of"
+                            + " another cluster, stop its etcd and move its data away first"));
         }
         if (originOf(snapshot) != Origin.FOREIGN || accepted.equals(snapshot.cluster())) {
             return Optional.empty();
         }
         String origin = snapshot.cluster().orElseThrow();
-        return Optional.of(
-                new ClusterProblem(
-                        "the snapshot",
-                        "it is from cluster %s, but the hosts belong to cluster %s"
-                                .formatted(origin, clusters.firstEntry().getKey()),
-                        "check the file and the inventory; to replace the hosts' data with that of the other cluster: -e etcd_restore_from_cluster="
-                                + origin));
+        return Optional.of(new ClusterProblem(
+                "the snapshot",
+                "it is from cluster %s, but the hosts belong to cluster %s"
+                        .formatted(origin, clusters.firstEntry().getKey()),
+                "check the file and the inventory; to replace the hosts' data with that of the other cluster: -e"
+                        + " etcd_restore_from_cluster="
+                        + origin));
     }
 }

@@ -18,8 +18,7 @@ import java.util.regex.Matcher;
  *
  * @param via the host of the restore that names it, and through which it is queried
  */
-record ExcludedMember(
-        String name, String peerUrl, List<String> clientUrls, Source source, MemberToRestore via) {
+record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Source source, MemberToRestore via) {
     /** Where the member was found, most reliable source first. */
     enum Source {
         DATA,
@@ -37,13 +36,10 @@ record ExcludedMember(
      * @param initialCluster the members of the new cluster, which are not listed
      * @param inventory the addresses of the hosts that the play leaves out, by name
      */
-    static List<ExcludedMember> of(
-            List<MemberToRestore> hosts, String initialCluster, Map<String, String> inventory) {
-        Set<String> seen =
-                new HashSet<>(
-                        urlsByName(initialCluster).values().stream()
-                                .flatMap(List::stream)
-                                .toList());
+    static List<ExcludedMember> of(List<MemberToRestore> hosts, String initialCluster, Map<String, String> inventory) {
+        Set<String> seen = new HashSet<>(urlsByName(initialCluster).values().stream()
+                .flatMap(List::stream)
+                .toList());
         hosts.stream()
                 .flatMap(host -> host.data().members().stream())
                 .filter(listed -> isIncluded(listed, hosts, initialCluster))
@@ -53,51 +49,40 @@ record ExcludedMember(
             for (ListedMember listed : host.data().members()) {
                 if (addUnseen(seen, listed.peerUrls())) {
                     String url = listed.peerUrls().getFirst();
-                    found.add(
-                            new ExcludedMember(
-                                    listed.name().isEmpty() ? url : listed.name(),
-                                    url,
-                                    clientUrls(listed.clientUrls(), url, host),
-                                    Source.DATA,
-                                    host));
+                    found.add(new ExcludedMember(
+                            listed.name().isEmpty() ? url : listed.name(),
+                            url,
+                            clientUrls(listed.clientUrls(), url, host),
+                            Source.DATA,
+                            host));
                 }
             }
         }
         for (MemberToRestore host : hosts) {
-            urlsByName(host.member().option("initial-cluster").orElse(""))
-                    .forEach((name, urls) -> {
-                        if (addUnseen(seen, urls)) {
-                            found.add(
-                                    new ExcludedMember(
-                                            name,
-                                            urls.getFirst(),
-                                            clientUrls(List.of(), urls.getFirst(), host),
-                                            Source.CONFIGURATION,
-                                            host));
-                        }
-                    });
+            urlsByName(host.member().option("initial-cluster").orElse("")).forEach((name, urls) -> {
+                if (addUnseen(seen, urls)) {
+                    found.add(new ExcludedMember(
+                            name,
+                            urls.getFirst(),
+                            clientUrls(List.of(), urls.getFirst(), host),
+                            Source.CONFIGURATION,
+                            host));
+                }
+            });
         }
         MemberToRestore first = hosts.getFirst();
         inventory.forEach((name, address) -> {
             String url = withHost(first.peerUrls(), address);
             if (!Endpoint.isLocal(address) && addUnseen(seen, List.of(url))) {
-                found.add(
-                        new ExcludedMember(
-                                name,
-                                url,
-                                clientUrls(List.of(), url, first),
-                                Source.INVENTORY,
-                                first));
+                found.add(new ExcludedMember(name, url, clientUrls(List.of(), url, first), Source.INVENTORY, first));
             }
         });
         return found;
     }
 
     /** Whether an old member is one of the new cluster, by its id or by a peer URL. */
-    static boolean isIncluded(
-            ListedMember member, List<MemberToRestore> hosts, String initialCluster) {
-        return hosts.stream()
-                        .anyMatch(host -> host.data().member().equals(Optional.of(member.id())))
+    static boolean isIncluded(ListedMember member, List<MemberToRestore> hosts, String initialCluster) {
+        return hosts.stream().anyMatch(host -> host.data().member().equals(Optional.of(member.id())))
                 || urlsByName(initialCluster).values().stream()
                         .anyMatch(urls -> !Collections.disjoint(urls, member.peerUrls()));
     }
@@ -122,29 +107,22 @@ record ExcludedMember(
      * Returns the member's usable advertised client URLs, or else its peer address with the scheme
      * and port of {@code via}.
      */
-    private static List<String> clientUrls(
-            List<String> advertised, String peerUrl, MemberToRestore via) {
-        List<String> usable =
-                advertised.stream()
-                        .filter(url -> !Endpoint.isLocalUrl(url) || Endpoint.isLocalUrl(peerUrl))
-                        .toList();
+    private static List<String> clientUrls(List<String> advertised, String peerUrl, MemberToRestore via) {
+        List<String> usable = advertised.stream()
+                .filter(url -> !Endpoint.isLocalUrl(url) || Endpoint.isLocalUrl(peerUrl))
+                .toList();
         return !usable.isEmpty()
                 ? usable
-                : List.of(
-                        withHost(
-                                via.member()
-                                        .option("advertise-client-urls")
-                                        .orElse("http://localhost:" + Endpoint.PORT),
-                                peerUrl.replaceFirst("^.*//\\[?(.*?)]?:[0-9]+/?$", "$1")));
+                : List.of(withHost(
+                        via.member().option("advertise-client-urls").orElse("http://localhost:" + Endpoint.PORT),
+                        peerUrl.replaceFirst("^.*//\\[?(.*?)]?:[0-9]+/?$", "$1")));
     }
 
     private static String withHost(String urls, String host) {
         return urls.split(",", -1)[0]
                 .strip()
                 .replaceFirst(
-                        "//.*:",
-                        Matcher.quoteReplacement(
-                                "//" + (host.contains(":") ? "[" + host + "]" : host) + ":"));
+                        "//.*:", Matcher.quoteReplacement("//" + (host.contains(":") ? "[" + host + "]" : host) + ":"));
     }
 
     @Override

@@ -72,17 +72,14 @@ record ExcludedMemberProbe(
             Duration timeout)
             throws Failure, InterruptedException {
         return new Parallel(MAX_PARALLEL)
-                        .map(
-                                members,
-                                member -> {
-                                    HostAccess via =
-                                            hosts.stream()
-                                                    .filter(host ->
-                                                            host.name().equals(member.via().host()))
-                                                    .findFirst()
-                                                    .orElseThrow();
-                                    return of(member, via, connections.of(via), timeout);
-                                })
+                        .map(members, member -> {
+                            HostAccess via = hosts.stream()
+                                    .filter(host ->
+                                            host.name().equals(member.via().host()))
+                                    .findFirst()
+                                    .orElseThrow();
+                            return of(member, via, connections.of(via), timeout);
+                        })
                         .stream()
                         // A second name of a host, or a load balancer, may lead to a member of the
                         // restore.
@@ -90,23 +87,20 @@ record ExcludedMemberProbe(
                         .toList();
     }
 
-    private static ExcludedMemberProbe of(
-            ExcludedMember member, HostAccess via, MemberAccess access, Duration timeout)
+    private static ExcludedMemberProbe of(ExcludedMember member, HostAccess via, MemberAccess access, Duration timeout)
             throws Failure, InterruptedException {
-        List<String> urls =
-                Stream.concat(Stream.of(member.peerUrl()), member.clientUrls().stream()).toList();
+        List<String> urls = Stream.concat(Stream.of(member.peerUrl()), member.clientUrls().stream())
+                .toList();
         List<Port> ports = Parallel.all(urls, url -> port(via, url));
-        ExcludedMemberProbe probe =
-                switch (ports.getFirst()) {
-                    case OPEN ->
-                            silent(
-                                    member,
-                                    Finding.UNKNOWN,
-                                    "its peer port is open, but not "
-                                            + String.join(" or ", member.clientUrls()));
-                    case REFUSED -> silent(member, Finding.STOPPED, "");
-                    case SILENT -> silent(member, Finding.UNREACHABLE, "");
-                };
+        ExcludedMemberProbe probe = switch (ports.getFirst()) {
+            case OPEN ->
+                silent(
+                        member,
+                        Finding.UNKNOWN,
+                        "its peer port is open, but not " + String.join(" or ", member.clientUrls()));
+            case REFUSED -> silent(member, Finding.STOPPED, "");
+            case SILENT -> silent(member, Finding.UNREACHABLE, "");
+        };
         for (int i = 1; i < urls.size(); i++) {
             if (ports.get(i) == Port.OPEN) {
                 ExcludedMemberProbe answer = query(member, via, access, urls.get(i), timeout);
@@ -123,8 +117,7 @@ record ExcludedMemberProbe(
         return probe;
     }
 
-    private static ExcludedMemberProbe silent(
-            ExcludedMember member, Finding finding, String detail) {
+    private static ExcludedMemberProbe silent(ExcludedMember member, Finding finding, String detail) {
         return new ExcludedMemberProbe(member, finding, Optional.empty(), List.of(), detail);
     }
 
@@ -144,15 +137,9 @@ record ExcludedMemberProbe(
     }
 
     private static ExcludedMemberProbe query(
-            ExcludedMember member,
-            HostAccess via,
-            MemberAccess access,
-            String url,
-            Duration timeout)
+            ExcludedMember member, HostAccess via, MemberAccess access, String url, Duration timeout)
             throws InterruptedException {
-        try (EtcdClient rpc =
-                PeerConnector.open(
-                        via, access, member.via().member()::option, Endpoint.Url.parse(url))) {
+        try (EtcdClient rpc = PeerConnector.open(via, access, member.via().member()::option, Endpoint.Url.parse(url))) {
             Finding finding = Finding.SERVES;
             String detail = "";
             try {
@@ -180,7 +167,8 @@ record ExcludedMemberProbe(
     }
 
     private Optional<ListedMember> responder() {
-        return status.flatMap(own -> listed.stream().filter(m -> m.id() == own.id()).findFirst());
+        return status.flatMap(
+                own -> listed.stream().filter(m -> m.id() == own.id()).findFirst());
     }
 
     private static Finding classify(Failure failure) {
@@ -201,8 +189,7 @@ record ExcludedMemberProbe(
                 || listed.stream()
                         .flatMap(m -> m.peerUrls().stream())
                         .anyMatch(url ->
-                                !Endpoint.isLocalUrl(url)
-                                        && hosts.stream().anyMatch(host -> host.hasPeerUrl(url)))) {
+                                !Endpoint.isLocalUrl(url) && hosts.stream().anyMatch(host -> host.hasPeerUrl(url)))) {
             return true;
         }
         boolean reassigned =
@@ -211,10 +198,11 @@ record ExcludedMemberProbe(
             case DATA -> !reassigned;
             // initial-cluster is not updated when members leave, so readable data takes precedence.
             case CONFIGURATION ->
-                    cluster.isEmpty() || (!reassigned && member.via().data().members().isEmpty());
+                cluster.isEmpty()
+                        || (!reassigned && member.via().data().members().isEmpty());
             case INVENTORY ->
-                    cluster.isEmpty()
-                            && hosts.stream().allMatch(host -> host.data().members().isEmpty());
+                cluster.isEmpty()
+                        && hosts.stream().allMatch(host -> host.data().members().isEmpty());
         };
     }
 
@@ -228,18 +216,19 @@ record ExcludedMemberProbe(
         }
         return switch (finding) {
             case SERVES ->
-                    Optional.of(
-                            new ClusterProblem(
-                                    member.toString(),
-                                    "the cluster serves there, and a restore without these members would leave two clusters that take writes",
-                                    "to repair one member of a cluster that serves, use etcd-replace-member.yml; to restore the cluster, include the hosts of all its running members"));
+                Optional.of(new ClusterProblem(
+                        member.toString(),
+                        "the cluster serves there, and a restore without these members would leave two"
+                                + " clusters that take writes",
+                        "to repair one member of a cluster that serves, use etcd-replace-member.yml; to"
+                                + " restore the cluster, include the hosts of all its running members"));
             case UNKNOWN ->
-                    Optional.of(
-                            new ClusterProblem(
-                                    member.toString(),
-                                    "the cluster may still serve: this member runs, is not part of the restore, and cannot be queried: "
-                                            + detail,
-                                    "include its host in the restore, or stop etcd there"));
+                Optional.of(new ClusterProblem(
+                        member.toString(),
+                        "the cluster may still serve: this member runs, is not part of the restore, and cannot be"
+                                + " queried: "
+                                + detail,
+                        "include its host in the restore, or stop etcd there"));
             case NO_QUORUM, STOPPED, UNREACHABLE -> Optional.empty();
         };
     }

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
  *
  * @param state the progress of its restore, as reported by {@code look.sh}
  */
-record MemberToRestore(
-        String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
+record MemberToRestore(String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
     private static final long KIB = 1024;
     private static final MinorVersion FIRST_WITH_STORAGE_VERSION = new MinorVersion(3, 6);
 
@@ -37,25 +36,20 @@ record MemberToRestore(
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
         Optional<String> directory = member.option("data-dir");
-        Map<String, String> state =
-                directory.isEmpty()
-                        ? Map.of()
-                        : ScriptFactory.parseOutput(
-                                host.run(
-                                        ScriptFactory.reading(
-                                                ScriptFactory.text(
-                                                        MemberToRestore.class, "look.sh"),
-                                                directory.get(),
-                                                RestoreTool.find(member).orElse(""),
-                                                walDir(member))),
-                                "cannot inspect the etcd data directory");
+        Map<String, String> state = directory.isEmpty()
+                ? Map.of()
+                : ScriptFactory.parseOutput(
+                        host.run(ScriptFactory.reading(
+                                ScriptFactory.text(MemberToRestore.class, "look.sh"),
+                                directory.get(),
+                                RestoreTool.find(member).orElse(""),
+                                walDir(member))),
+                        "cannot inspect the etcd data directory");
         return new MemberToRestore(
                 host.name(),
                 member,
                 state,
-                directory.isEmpty()
-                        ? StoredData.NONE
-                        : StoredData.read(host, directory.get(), state));
+                directory.isEmpty() ? StoredData.NONE : StoredData.read(host, directory.get(), state));
     }
 
     String tool() {
@@ -130,9 +124,7 @@ record MemberToRestore(
     }
 
     private Optional<RestoreToken> token(String name) {
-        return Optional.ofNullable(state.get(name))
-                .filter(t -> !t.isEmpty())
-                .map(RestoreToken::new);
+        return Optional.ofNullable(state.get(name)).filter(t -> !t.isEmpty()).map(RestoreToken::new);
     }
 
     boolean isPrepared(String token) {
@@ -160,32 +152,26 @@ record MemberToRestore(
                 .findFirst()
                 .map(kind -> state.getOrDefault(kind + "_bump", ""))
                 // Earlier releases did not record the bump, and always used the same value.
-                .map(bump ->
-                        !bump.isEmpty()
-                                ? Long.parseLong(bump)
-                                : canBumpRevision() ? RevisionBump.STEP : 0);
+                .map(bump -> !bump.isEmpty() ? Long.parseLong(bump) : canBumpRevision() ? RevisionBump.STEP : 0);
     }
 
     /** Whether a restore has replaced this member's data and has yet to replace the other's. */
     boolean awaits(MemberToRestore other) {
         if (state.containsKey("replacing")
                 && token("ready")
-                        .filter(ready ->
-                                other.isPrepared(ready.text()) || other.isRestored(ready.text()))
+                        .filter(ready -> other.isPrepared(ready.text()) || other.isRestored(ready.text()))
                         .isPresent()) {
             return true; // its separate WAL directory is replaced already
         }
         return token("live")
-                .filter(live ->
-                        other.isPrepared(live.text())
-                                || (other.data
-                                                .cluster()
-                                                .filter(data.ancestors()::contains)
-                                                .isPresent()
-                                        && data.members().stream()
-                                                .anyMatch(listed ->
-                                                        listed.peerUrls().stream()
-                                                                .anyMatch(other::hasPeerUrl))))
+                .filter(live -> other.isPrepared(live.text())
+                        || (other.data
+                                        .cluster()
+                                        .filter(data.ancestors()::contains)
+                                        .isPresent()
+                                && data.members().stream()
+                                        .anyMatch(listed ->
+                                                listed.peerUrls().stream().anyMatch(other::hasPeerUrl))))
                 .isPresent();
     }
 
@@ -235,19 +221,15 @@ record MemberToRestore(
         }
         if (RestoreTool.find(member).isEmpty()) {
             return problem(
-                    "it has no etcdutl %s to restore the snapshot with"
-                            .formatted(minor().orElseThrow()),
-                    "copy etcdutl from the release archive of its etcd into the directory of etcd; before 3.5, etcdctl");
+                    "it has no etcdutl %s to restore the snapshot with".formatted(minor().orElseThrow()),
+                    "copy etcdutl from the release archive of its etcd into the directory of etcd; before 3.5,"
+                            + " etcdctl");
         }
         if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {
-            return problem(
-                    "its configuration has no absolute data directory",
-                    "set data-dir to an absolute path");
+            return problem("its configuration has no absolute data directory", "set data-dir to an absolute path");
         }
         return peerUrls().isEmpty()
-                ? problem(
-                        "its configuration has no advertised peer URL",
-                        "set initial-advertise-peer-urls")
+                ? problem("its configuration has no advertised peer URL", "set initial-advertise-peer-urls")
                 : Optional.empty();
     }
 
@@ -263,25 +245,19 @@ record MemberToRestore(
             return found;
         }
         MinorVersion here = minor().orElseThrow();
-        Optional<MinorVersion> other =
-                snapshot.minor()
-                        .filter(taken -> !taken.equals(here))
-                        .or(() ->
-                                snapshot.backend()
-                                        .storage()
-                                        .filter(format -> isTooNew(format, here)));
+        Optional<MinorVersion> other = snapshot.minor()
+                .filter(taken -> !taken.equals(here))
+                .or(() -> snapshot.backend().storage().filter(format -> isTooNew(format, here)));
         if (other.isPresent()) {
             return problem(
                     "it has etcd %s, but the snapshot is from %s".formatted(here, other.get()),
-                    "install etcd %s there, and change the version once the cluster is back"
-                            .formatted(other.get()));
+                    "install etcd %s there, and change the version once the cluster is back".formatted(other.get()));
         }
         long free = Long.parseLong(state.getOrDefault("free", "0")) * KIB;
         return token().isEmpty() && free < bytes * COPIES
                 ? problem(
                         "%s free for its data, but %s needed in addition to the current data"
-                                .formatted(
-                                        QuantityText.size(free), QuantityText.size(bytes * COPIES)),
+                                .formatted(QuantityText.size(free), QuantityText.size(bytes * COPIES)),
                         "free up disk space on that host")
                 : Optional.empty();
     }

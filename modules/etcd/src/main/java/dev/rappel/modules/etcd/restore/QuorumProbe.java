@@ -34,8 +34,7 @@ record QuorumProbe(String host, Finding finding, String detail) {
     }
 
     /** The help text for overriding the refusal. */
-    static final String OVERRIDE_HELP =
-            "to replace its data anyway: -e etcd_restore_while_serving=true";
+    static final String OVERRIDE_HELP = "to replace its data anyway: -e etcd_restore_while_serving=true";
 
     /**
      * Long enough not to mistake a slow cluster for a lost one. Without a quorum, etcd itself times
@@ -50,10 +49,7 @@ record QuorumProbe(String host, Finding finding, String detail) {
 
     /** A member in a crash loop shows these for a moment, between two starts. */
     private static final Set<MemberReason> TRANSIENT =
-            Set.of(
-                    MemberReason.CONNECTION_REFUSED,
-                    MemberReason.CONNECTION_CLOSED,
-                    MemberReason.PROCESS_NOT_FOUND);
+            Set.of(MemberReason.CONNECTION_REFUSED, MemberReason.CONNECTION_CLOSED, MemberReason.PROCESS_NOT_FOUND);
 
     private static final int MAX_ATTEMPTS = 3;
 
@@ -63,23 +59,23 @@ record QuorumProbe(String host, Finding finding, String detail) {
     /**
      * @param timeout how long each read may take
      */
-    static QuorumProbe at(HostAccess host, MemberAccess access, Duration timeout)
-            throws InterruptedException {
+    static QuorumProbe at(HostAccess host, MemberAccess access, Duration timeout) throws InterruptedException {
         Optional<Failure> failure = read(host, access, timeout);
         if (access.endpoint().isPresent()
                 && failure.filter(f -> !(f.reason() instanceof EtcdError)).isPresent()) {
             // etcd itself did not answer, so the given address may be wrong.
             QuorumProbe own = at(host, access.withoutEndpoint(), timeout);
             // If only the given address is usable, wait long enough for etcd's own error.
-            boolean waitLonger =
-                    own.finding == Finding.UNKNOWN
-                            && failure.get().is(RpcReason.TIMEOUT)
-                            && timeout.compareTo(FULL_TIMEOUT) < 0;
+            boolean waitLonger = own.finding == Finding.UNKNOWN
+                    && failure.get().is(RpcReason.TIMEOUT)
+                    && timeout.compareTo(FULL_TIMEOUT) < 0;
             return waitLonger ? at(host, access, FULL_TIMEOUT) : own;
         }
         for (int attempt = 1;
                 attempt < MAX_ATTEMPTS
-                        && failure.map(MemberReason::of).filter(TRANSIENT::contains).isPresent();
+                        && failure.map(MemberReason::of)
+                                .filter(TRANSIENT::contains)
+                                .isPresent();
                 attempt++) {
             host.pause(RETRY_INTERVAL);
             failure = read(host, access, timeout);
@@ -117,8 +113,7 @@ record QuorumProbe(String host, Finding finding, String detail) {
                     UNIT_NOT_FOUND,
                     PROCESS_NOT_FOUND,
                     HOST_UNREACHABLE,
-                    UNKNOWN ->
-                    Finding.UNKNOWN;
+                    UNKNOWN -> Finding.UNKNOWN;
         };
     }
 
@@ -140,16 +135,16 @@ record QuorumProbe(String host, Finding finding, String detail) {
     static List<QuorumProbe> inconclusive(List<QuorumProbe> probes) {
         return probes.stream().allMatch(probe -> probe.finding == Finding.LEARNER)
                 ? probes
-                : probes.stream().filter(probe -> probe.finding == Finding.UNKNOWN).toList();
+                : probes.stream()
+                        .filter(probe -> probe.finding == Finding.UNKNOWN)
+                        .toList();
     }
 
     /** Explains why inconclusive probes block a restore. */
     static String explain(List<QuorumProbe> inconclusive) {
         return "the cluster may still serve: cannot check the quorum through %s: %s"
                 .formatted(
-                        inconclusive.stream()
-                                .map(QuorumProbe::host)
-                                .collect(Collectors.joining(", ")),
+                        inconclusive.stream().map(QuorumProbe::host).collect(Collectors.joining(", ")),
                         inconclusive.getFirst().detail);
     }
 }

@@ -52,46 +52,30 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         Optional.empty(),
                         true,
                         List.of(service("stop")))
-                .declaring(
-                        List.of(
-                                new Disruption(
-                                        new Disruption.Unit(member.unit()),
-                                        Disruption.Extent.OUTAGE)));
+                .declaring(List.of(new Disruption(new Disruption.Unit(member.unit()), Disruption.Extent.OUTAGE)));
     }
 
     Act replace() {
         return Act.quiet(
                 Act.Kind.CHANGE,
                 member.dataDir() + "/member",
-                member.hasData()
-                        ? "the restored data; the current data is kept next to it"
-                        : "the restored data",
+                member.hasData() ? "the restored data; the current data is kept next to it" : "the restored data",
                 step("replace.sh", args.deadline(), member.dataDir(), member.walDir()));
     }
 
     Act start() {
-        return Act.quiet(
-                Act.Kind.CHANGE, member.unit(), "start in the new cluster", service("start"));
+        return Act.quiet(Act.Kind.CHANGE, member.unit(), "start in the new cluster", service("start"));
     }
 
     private static Step step(String script, Duration deadline, String... parameters) {
-        return new Step.Run(
-                Script.of(
-                        ScriptFactory.text(RestoreActs.class, script),
-                        deadline,
-                        ScriptFactory.values(Stream.of(parameters))));
+        return new Step.Run(Script.of(
+                ScriptFactory.text(RestoreActs.class, script), deadline, ScriptFactory.values(Stream.of(parameters))));
     }
 
     private Step service(String verb) {
         String seconds = Long.toString(Math.max(1, args.deadline().toSeconds()));
         return MemberScripts.start(
-                args.deadline().multipliedBy(2).plus(MARGIN),
-                member.unit(),
-                seconds,
-                verb,
-                "",
-                seconds,
-                "");
+                args.deadline().multipliedBy(2).plus(MARGIN), member.unit(), seconds, verb, "", seconds, "");
     }
 
     /**
@@ -104,7 +88,6 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
         }
         LinkedHashMap<String, Value> environment = new LinkedHashMap<>(script.environment());
         variables.forEach((name, value) -> environment.put(name, new Value.Text(value)));
-        return new Step.Run(
-                new Script(script.text(), script.parameters(), environment, script.deadline()));
+        return new Step.Run(new Script(script.text(), script.parameters(), environment, script.deadline()));
     }
 }

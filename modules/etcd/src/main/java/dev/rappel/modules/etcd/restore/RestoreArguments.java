@@ -12,31 +12,35 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.restore}. */
 public record RestoreArguments(
-        @Doc(
-                        "The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, which may be compressed with gzip.")
-                @ExampleValue("backups/etcd-prod.db")
-                @InterpretedAs(ArgumentTextKind.FILE)
-                String snapshot,
+        @Doc("The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, which"
+                + " may be compressed with gzip.")
+        @ExampleValue("backups/etcd-prod.db")
+        @InterpretedAs(ArgumentTextKind.FILE)
+        String snapshot,
+
         @Doc("All members of the new cluster, as returned by `etcd.restore_preflight`.")
-                @ExampleValue("\"{{restore.members}}\"")
-                String members,
-        @Doc("The new cluster's token, which must be the same on all hosts.")
-                @ExampleValue("\"{{restore.token}}\"")
-                String token,
-        @Doc(
-                        "How far to bump the revision, so that clients notice that the data was replaced. Must be the same on all hosts; 0 if a restore tool does not support it.")
-                @DefaultValue("0")
-                @ExampleValue("1000000000")
-                long bumpRevision,
-        @Doc("Only stage the restored data, next to the current data.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean stage,
+        @ExampleValue("\"{{restore.members}}\"")
+        String members,
+
+        @Doc("The new cluster's token, which must be the same on all hosts.") @ExampleValue("\"{{restore.token}}\"")
+        String token,
+
+        @Doc("How far to bump the revision, so that clients notice that the data was replaced. Must be the same on"
+                + " all hosts; 0 if a restore tool does not support it.")
+        @DefaultValue("0")
+        @ExampleValue("1000000000")
+        long bumpRevision,
+
+        @Doc("Only stage the restored data, next to the current data.") @DefaultValue("false") @ExampleValue("true")
+        boolean stage,
+
         @Doc("Restore even if the cluster is serving.") @DefaultValue("false") @ExampleValue("true")
-                boolean whileServing,
+        boolean whileServing,
+
         @Doc("How long a member may take to stop, to restore its data, and to serve.")
-                @DefaultFromVariable("etcd_start_deadline")
-                @DefaultValue("10m")
-                @ExampleValue("30m")
-                Duration deadline,
+        @DefaultFromVariable("etcd_start_deadline")
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration deadline,
+
         @FlattenedRecord MemberAccess access) {}

@@ -48,31 +48,26 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         }
     }
 
-    public static final ModuleSpec<RestoreArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.restore",
-                            RestoreArguments.class,
-                            """
-                            Restores the member from a snapshot into a new cluster. The host's own etcdutl or \
-                            etcdctl stages the data next to the current data; then the member is stopped, its \
-                            old data is renamed and kept, and it is started. It serves once a majority of the \
-                            new cluster runs. All hosts do this at the same time, with the shared values that \
-                            `etcd.restore_preflight` returns.\
-                            """,
-                            """
-                            - name: Start the new cluster
-                              etcd.restore:
-                                snapshot: backups/etcd-prod.db
-                                members: "{{restore.members}}"
-                                token: "{{restore.token}}"
-                                bump_revision: "{{restore.bump_revision}}"
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "kept",
-                                    ValueType.Simple.TEXT,
-                                    "The directory that keeps the member's previous data; empty if it had none."));
+    public static final ModuleSpec<RestoreArguments> SPEC = ModuleSpec.of(
+                    "etcd.restore", RestoreArguments.class, """
+                    Restores the member from a snapshot into a new cluster. The host's own etcdutl or \
+                    etcdctl stages the data next to the current data; then the member is stopped, its \
+                    old data is renamed and kept, and it is started. It serves once a majority of the \
+                    new cluster runs. All hosts do this at the same time, with the shared values that \
+                    `etcd.restore_preflight` returns.\
+                    """, """
+                    - name: Start the new cluster
+                      etcd.restore:
+                        snapshot: backups/etcd-prod.db
+                        members: "{{restore.members}}"
+                        token: "{{restore.token}}"
+                        bump_revision: "{{restore.bump_revision}}"
+                      become: true
+                    """)
+            .results(new DeclaredOutput(
+                    "kept",
+                    ValueType.Simple.TEXT,
+                    "The directory that keeps the member's previous data; empty if it had none."));
 
     private final MemberDiscovery discovery;
     private final SnapshotReader snapshots;
@@ -92,16 +87,12 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         return new ObservationMethod.Direct<>(host -> {
             MemberToRestore member =
                     MemberToRestore.on(host, discovery, call.args().access().unit());
-            return new State(
-                    member,
-                    snapshots.open(SnapshotArgument.of(call)),
-                    splits(host, member, call.args()));
+            return new State(member, snapshots.open(SnapshotArgument.of(call)), splits(host, member, call.args()));
         });
     }
 
     /** Staging takes time, in which members that the preflight found down may have come back. */
-    private static List<ClusterProblem> splits(
-            HostAccess host, MemberToRestore member, RestoreArguments args)
+    private static List<ClusterProblem> splits(HostAccess host, MemberToRestore member, RestoreArguments args)
             throws Failure, InterruptedException {
         if (args.stage() || member.isRestored(args.token())) {
             return List.of();
@@ -110,10 +101,9 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         // Only the preflight knows the other hosts' member ids; here their names stand in for
         // those.
         Set<String> names = ExcludedMember.urlsByName(args.members()).keySet();
-        List<ExcludedMember> excluded =
-                ExcludedMember.of(own, args.members(), Map.of()).stream()
-                        .filter(other -> !names.contains(other.name()))
-                        .toList();
+        List<ExcludedMember> excluded = ExcludedMember.of(own, args.members(), Map.of()).stream()
+                .filter(other -> !names.contains(other.name()))
+                .toList();
         return ExcludedMemberProbe.all(
                         excluded,
                         List.of(host),
@@ -142,8 +132,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
             return new Change.Blocked<>(hindrance.get().seen(), hindrance.get().help());
         }
         if (!state.splits.isEmpty()) {
-            return new Change.Blocked<>(
-                    ClusterProblem.seen(state.splits), ClusterProblem.help(state.splits));
+            return new Change.Blocked<>(ClusterProblem.seen(state.splits), ClusterProblem.help(state.splits));
         }
         String token = call.args().token();
         RestoreActs restoreActs = new RestoreActs(member, call.args(), state.snapshot);
@@ -190,11 +179,10 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     /** The values that the scripts record with the restored data. */
     private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
-        Set<String> ancestors =
-                new TreeSet<>(
-                        MemberToRestore.on(host, discovery, call.args().access().unit())
-                                .data()
-                                .lineage());
+        Set<String> ancestors = new TreeSet<>(
+                MemberToRestore.on(host, discovery, call.args().access().unit())
+                        .data()
+                        .lineage());
         snapshots.open(SnapshotArgument.of(call)).cluster().ifPresent(ancestors::add);
         return Map.of(
                 "token",
@@ -210,8 +198,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
      * without a quorum serve no clients, so all of them may be stopped at once.
      */
     @Override
-    public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
-            throws InterruptedException {
+    public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act) throws InterruptedException {
         if (call.args().whileServing()) {
             return GuardVerdict.UNCONDITIONAL;
         }
@@ -219,9 +206,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         return probe.allowsStop()
                 ? GuardVerdict.UNCONDITIONAL
                 : new GuardVerdict.Denied(
-                        probe.serves()
-                                ? "the cluster is serving again"
-                                : QuorumProbe.explain(List.of(probe)),
+                        probe.serves() ? "the cluster is serving again" : QuorumProbe.explain(List.of(probe)),
                         QuorumProbe.OVERRIDE_HELP,
                         ModuleCall.nothing());
     }
@@ -230,11 +215,9 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     public Undo undo(State before, ModuleCall<RestoreArguments> call, Change.Some<State> change) {
         MemberToRestore member = before.member;
         return call.args().stage()
-                ? new Undo.Steps(
-                        List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingDirectory())))
+                ? new Undo.Steps(List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingDirectory())))
                 : new Undo.Impossible(
-                        "all members must return to the old data together; it is kept in "
-                                + member.dataDir());
+                        "all members must return to the old data together; it is kept in " + member.dataDir());
     }
 
     @Override
@@ -247,7 +230,6 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         return state.member
                 .kept()
                 .filter(_ -> call.done().isPresent() && !call.args().stage())
-                .map(kept ->
-                        new Message(new Value.Text("the previous data is kept in " + kept), 0));
+                .map(kept -> new Message(new Value.Text("the previous data is kept in " + kept), 0));
     }
 }

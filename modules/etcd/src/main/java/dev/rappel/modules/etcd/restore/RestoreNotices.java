@@ -42,42 +42,35 @@ final class RestoreNotices {
     private void outage() {
         add(
                 "outage",
-                "the members on these hosts are stopped, and the cluster is unavailable until they run with the restored data");
+                "the members on these hosts are stopped, and the cluster is unavailable until they run with the"
+                        + " restored data");
         add(
                 "data loss",
                 "every write since %s is lost: the snapshot ends there, at revision %d"
                         .formatted(TIME.format(snapshot.time()), snapshot.revision()));
         add("new cluster", join(cluster.members().stream().map(MemberToRestore::host)));
-        add("restore tool", join(cluster.members().stream().map(MemberToRestore::tool).distinct()));
+        add(
+                "restore tool",
+                join(cluster.members().stream().map(MemberToRestore::tool).distinct()));
     }
 
     private void origin() {
         String id = snapshot.cluster().map(known -> "cluster " + known).orElse("a cluster");
         List<ListedMember> members = snapshot.backend().members();
-        String from =
-                "the snapshot is from "
-                        + id
-                        + (members.isEmpty()
-                                ? ""
-                                : " with the members "
-                                        + join(
-                                                members.stream()
-                                                        .map(member ->
-                                                                member.name()
-                                                                        + "="
-                                                                        + String.join(
-                                                                                ",",
-                                                                                member.peerUrls()))
-                                                        .sorted()));
+        String from = "the snapshot is from "
+                + id
+                + (members.isEmpty()
+                        ? ""
+                        : " with the members "
+                                + join(members.stream()
+                                        .map(member -> member.name() + "=" + String.join(",", member.peerUrls()))
+                                        .sorted()));
         add(
                 "origin",
                 switch (new ClusterLineage(cluster.members()).originOf(snapshot)) {
                     case OWN -> from + ": the hosts' cluster, or one that it was restored from";
                     case FOREIGN -> "warning: " + from + ", not from the hosts' cluster";
-                    case UNKNOWN ->
-                            "warning: "
-                                    + from
-                                    + "; it is unknown whether that was the hosts' cluster";
+                    case UNKNOWN -> "warning: " + from + "; it is unknown whether that was the hosts' cluster";
                 });
     }
 
@@ -94,8 +87,8 @@ final class RestoreNotices {
                 alarms.isEmpty()
                         ? "none in the snapshot"
                         : "warning: the snapshot has the alarm %s, which is restored with it: the cluster rejects writes and fails the final health check until the cause is fixed and `etcdctl alarm disarm` is run"
-                                .formatted(
-                                        join(alarms.stream().map(MemberAlarm::kind).distinct())));
+                                .formatted(join(
+                                        alarms.stream().map(MemberAlarm::kind).distinct())));
     }
 
     private void revisions() {
@@ -103,12 +96,13 @@ final class RestoreNotices {
         if (bump == 0) {
             add(
                     "caches",
-                    "this etcd is too old to raise the revision, so it goes backwards: restart clients that keep a cache,"
-                            + " such as kube-apiserver and controllers, afterwards");
+                    "this etcd is too old to raise the revision, so it goes backwards: restart clients that keep a"
+                            + " cache, such as kube-apiserver and controllers, afterwards");
         } else if (cluster.currentRevision().isEmpty()) {
             add(
                     "revisions",
-                    "no member's data shows the last revision, so they continue at the Unix time in microseconds; watchers start over");
+                    "no member's data shows the last revision, so they continue at the Unix time in microseconds;"
+                            + " watchers start over");
         } else {
             add(
                     "revisions",
@@ -119,11 +113,9 @@ final class RestoreNotices {
 
     private void excluded(List<ExcludedMemberProbe> probes) {
         for (ExcludedMemberProbe.Finding finding : ExcludedMemberProbe.Finding.values()) {
-            String members =
-                    join(
-                            probes.stream()
-                                    .filter(probe -> probe.finding() == finding)
-                                    .map(probe -> probe.member().toString()));
+            String members = join(probes.stream()
+                    .filter(probe -> probe.finding() == finding)
+                    .map(probe -> probe.member().toString()));
             if (!members.isEmpty()) {
                 add(
                         "left out",
@@ -132,13 +124,16 @@ final class RestoreNotices {
                                 + switch (finding) {
                                     case SERVES -> "serving, and nothing links it to this cluster";
                                     case NO_QUORUM ->
-                                            "running without a quorum; stop and disable etcd there, or the old cluster may come back";
+                                        "running without a quorum; stop and disable etcd there, or the old cluster may"
+                                                + " come back";
                                     case STOPPED ->
-                                            "etcd is not running; disable it there, or the old cluster may come back";
+                                        "etcd is not running; disable it there, or the old cluster may come back";
                                     case UNREACHABLE ->
-                                            "warning: could not be reached; make sure that etcd is down there and stays down, or two clusters will take writes";
+                                        "warning: could not be reached; make sure that etcd is down there and stays"
+                                                + " down, or two clusters will take writes";
                                     case UNKNOWN ->
-                                            "warning: running, and could not be queried; make sure that this is another cluster";
+                                        "warning: running, and could not be queried; make sure that this is another"
+                                                + " cluster";
                                 });
             }
         }

@@ -39,49 +39,40 @@ public final class RestorePreflightModule
      * @param quorum the probes of the hosts' members
      * @param excluded the probes of the excluded members
      */
-    record State(
-            RestoredCluster cluster, List<QuorumProbe> quorum, List<ExcludedMemberProbe> excluded) {
+    record State(RestoredCluster cluster, List<QuorumProbe> quorum, List<ExcludedMemberProbe> excluded) {
         State {
             quorum = List.copyOf(quorum);
             excluded = List.copyOf(excluded);
         }
     }
 
-    public static final ModuleSpec<RestorePreflightArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.restore_preflight",
-                            RestorePreflightArguments.class,
-                            """
-                            Checks that a snapshot can be restored on the hosts of the play: the snapshot is \
-                            intact and readable, each host has a matching etcd version and enough free space, \
-                            and no quorum is serving, including among members outside the play. The hosts and \
-                            the snapshot must belong to one cluster. Reports the snapshot's contents and the \
-                            data loss. The result holds the arguments for `etcd.restore`; after an interrupted \
-                            run, it describes the same cluster again.\
-                            """,
-                            """
-                            - name: Check the snapshot and the hosts
-                              etcd.restore_preflight:
-                                snapshot: backups/etcd-prod.db
-                              become: true
-                              run_once: true
-                              register: restore
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "members",
-                                    ValueType.Simple.TEXT,
-                                    "The members and their peer URLs, in `--initial-cluster` format."),
-                            new DeclaredOutput(
-                                    "token", ValueType.Simple.TEXT, "The new cluster's token."),
-                            new DeclaredOutput(
-                                    "bump_revision",
-                                    ValueType.Simple.INT,
-                                    "How far the revision is bumped; 0 if a host's restore tool does not support it."),
-                            new DeclaredOutput(
-                                    "revision",
-                                    ValueType.Simple.INT,
-                                    "The newest revision in the snapshot."));
+    public static final ModuleSpec<RestorePreflightArguments> SPEC = ModuleSpec.of(
+                    "etcd.restore_preflight", RestorePreflightArguments.class, """
+                    Checks that a snapshot can be restored on the hosts of the play: the snapshot is \
+                    intact and readable, each host has a matching etcd version and enough free space, \
+                    and no quorum is serving, including among members outside the play. The hosts and \
+                    the snapshot must belong to one cluster. Reports the snapshot's contents and the \
+                    data loss. The result holds the arguments for `etcd.restore`; after an interrupted \
+                    run, it describes the same cluster again.\
+                    """, """
+                    - name: Check the snapshot and the hosts
+                      etcd.restore_preflight:
+                        snapshot: backups/etcd-prod.db
+                      become: true
+                      run_once: true
+                      register: restore
+                    """)
+            .results(
+                    new DeclaredOutput(
+                            "members",
+                            ValueType.Simple.TEXT,
+                            "The members and their peer URLs, in `--initial-cluster` format."),
+                    new DeclaredOutput("token", ValueType.Simple.TEXT, "The new cluster's token."),
+                    new DeclaredOutput(
+                            "bump_revision",
+                            ValueType.Simple.INT,
+                            "How far the revision is bumped; 0 if a host's restore tool does not support it."),
+                    new DeclaredOutput("revision", ValueType.Simple.INT, "The newest revision in the snapshot."));
 
     private final MemberDiscovery discovery;
     private final SnapshotReader snapshots;
@@ -108,27 +99,22 @@ public final class RestorePreflightModule
 
     private State inspect(HostAccess host, ModuleCall<RestorePreflightArguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections =
-                MemberAccessByHost.of(call, RestorePreflightArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call, RestorePreflightArguments::access);
         SnapshotSummary snapshot = snapshots.open(SnapshotArgument.of(call));
-        List<MemberToRestore> members =
-                Parallel.all(
-                        host.partitionHosts(),
-                        h -> MemberToRestore.on(h, discovery, connections.of(h).unit()));
+        List<MemberToRestore> members = Parallel.all(
+                host.partitionHosts(),
+                h -> MemberToRestore.on(h, discovery, connections.of(h).unit()));
         // The play may cover only some of the hosts, so one member with a quorum means that the
         // cluster
         // serves.
-        List<QuorumProbe> quorum =
-                Parallel.all(
-                        host.partitionHosts(),
-                        h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.FULL_TIMEOUT));
-        RestoredCluster cluster =
-                RestoredCluster.of(
-                        snapshot,
-                        members,
-                        quorum.stream().anyMatch(QuorumProbe::serves),
-                        call.args().whileServing(),
-                        Instant.now());
+        List<QuorumProbe> quorum = Parallel.all(
+                host.partitionHosts(), h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.FULL_TIMEOUT));
+        RestoredCluster cluster = RestoredCluster.of(
+                snapshot,
+                members,
+                quorum.stream().anyMatch(QuorumProbe::serves),
+                call.args().whileServing(),
+                Instant.now());
         return new State(
                 call.resumedText("token")
                         .map(RestoreToken::new)
@@ -137,12 +123,12 @@ public final class RestorePreflightModule
                 quorum,
                 ExcludedMemberProbe.all(
                         ExcludedMember.of(
-                                members, cluster.initialCluster(), call.excludedHosts().get()),
+                                members,
+                                cluster.initialCluster(),
+                                call.excludedHosts().get()),
                         host.partitionHosts(),
                         connections,
-                        listed ->
-                                ExcludedMember.isIncluded(
-                                        listed, members, cluster.initialCluster()),
+                        listed -> ExcludedMember.isIncluded(listed, members, cluster.initialCluster()),
                         QuorumProbe.FULL_TIMEOUT));
     }
 
@@ -162,8 +148,7 @@ public final class RestorePreflightModule
             problems.addAll(cluster.resumeProblems());
         }
         if (!problems.isEmpty()) {
-            return new Change.Blocked<>(
-                    ClusterProblem.seen(problems), ClusterProblem.help(problems));
+            return new Change.Blocked<>(ClusterProblem.seen(problems), ClusterProblem.help(problems));
         }
         if (cluster.lacksMembers()) {
             return new Change.None<>();
@@ -171,18 +156,16 @@ public final class RestorePreflightModule
         if (cluster.serves() && !call.args().whileServing()) {
             return new Change.Blocked<>(
                     "the cluster serves on %s: a restore would stop it, and lose all writes since the snapshot was taken"
-                            .formatted(
-                                    state.quorum.stream()
-                                            .filter(QuorumProbe::serves)
-                                            .map(QuorumProbe::host)
-                                            .collect(Collectors.joining(", "))),
+                            .formatted(state.quorum.stream()
+                                    .filter(QuorumProbe::serves)
+                                    .map(QuorumProbe::host)
+                                    .collect(Collectors.joining(", "))),
                     QuorumProbe.OVERRIDE_HELP);
         }
         List<QuorumProbe> inconclusive = QuorumProbe.inconclusive(state.quorum);
         if (!inconclusive.isEmpty() && !call.args().whileServing()) {
             return new Change.Blocked<>(
-                    QuorumProbe.explain(inconclusive),
-                    "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
+                    QuorumProbe.explain(inconclusive), "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
         }
         return new Change.Some<>(RestoreNotices.of(cluster, state.excluded), state, Set.of());
     }
@@ -207,12 +190,11 @@ public final class RestorePreflightModule
             return Optional.empty();
         }
         Duration age = Duration.between(state.cluster.snapshot().time(), Instant.now());
-        String ageText =
-                age.toDays() > 1
-                        ? QuantityText.count(age.toDays(), "day")
-                        : age.toHours() > 1
-                                ? QuantityText.count(age.toHours(), "hour")
-                                : QuantityText.count(Math.max(0, age.toMinutes()), "minute");
+        String ageText = age.toDays() > 1
+                ? QuantityText.count(age.toDays(), "day")
+                : age.toHours() > 1
+                        ? QuantityText.count(age.toHours(), "hour")
+                        : QuantityText.count(Math.max(0, age.toMinutes()), "minute");
         return Optional.of(new Message(new Value.Text("the snapshot is " + ageText + " old"), 0));
     }
 }

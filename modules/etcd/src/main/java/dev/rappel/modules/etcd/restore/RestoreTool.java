@@ -18,37 +18,31 @@ final class RestoreTool {
     static Optional<String> find(DiscoveredMember member) {
         return member.installed()
                 .map(MinorVersion::of)
-                .flatMap(minor ->
-                        find(member, "etcdutl", minor)
-                                .or(() ->
-                                        minor.compareTo(LAST_RESTORING_ETCDCTL) <= 0
-                                                ? find(member, "etcdctl", minor)
-                                                : Optional.empty()));
+                .flatMap(minor -> find(member, "etcdutl", minor)
+                        .or(() -> minor.compareTo(LAST_RESTORING_ETCDCTL) <= 0
+                                ? find(member, "etcdctl", minor)
+                                : Optional.empty()));
     }
 
     private static Optional<String> find(DiscoveredMember member, String name, MinorVersion minor) {
         Optional<Program> program = Optional.ofNullable(member.programs().get(name));
-        Stream<String> installed =
-                program
-                        .filter(p ->
-                                p.version().map(MinorVersion::of).filter(minor::equals).isPresent())
-                        .map(Program::path)
-                        .stream();
-        Stream<String> kept =
-                program.stream()
-                        .flatMap(p ->
-                                p.kept().stream()
-                                        .filter(version -> MinorVersion.of(version).equals(minor))
-                                        .map(version -> p.path() + "." + version));
-        Stream<String> staged =
-                member.staged().entrySet().stream()
-                        .filter(release ->
-                                member.noexecDirectory().isEmpty() && release.getValue().containsKey(name))
-                        .map(Map.Entry::getKey)
-                        .filter(version ->
-                                MinorVersion.parse(version).filter(minor::equals).isPresent())
-                        .sorted()
-                        .map(version -> STAGING_DIRECTORY + version + "/" + name);
+        Stream<String> installed = program
+                .filter(p ->
+                        p.version().map(MinorVersion::of).filter(minor::equals).isPresent())
+                .map(Program::path)
+                .stream();
+        Stream<String> kept = program.stream()
+                .flatMap(p -> p.kept().stream()
+                        .filter(version -> MinorVersion.of(version).equals(minor))
+                        .map(version -> p.path() + "." + version));
+        Stream<String> staged = member.staged().entrySet().stream()
+                .filter(release ->
+                        member.noexecDirectory().isEmpty() && release.getValue().containsKey(name))
+                .map(Map.Entry::getKey)
+                .filter(version ->
+                        MinorVersion.parse(version).filter(minor::equals).isPresent())
+                .sorted()
+                .map(version -> STAGING_DIRECTORY + version + "/" + name);
         return Stream.concat(installed, Stream.concat(kept, staged)).findFirst();
     }
 }

@@ -17,11 +17,7 @@ import java.util.stream.Collectors;
  * @param serves whether any member currently has a quorum
  * @param token a new token, or that of the interrupted run being resumed
  */
-record RestoredCluster(
-        SnapshotSummary snapshot,
-        List<MemberToRestore> members,
-        boolean serves,
-        RestoreToken token) {
+record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, boolean serves, RestoreToken token) {
 
     RestoredCluster {
         members = List.copyOf(members);
@@ -32,16 +28,11 @@ record RestoredCluster(
      *     from the same snapshot
      */
     static RestoredCluster of(
-            SnapshotSummary snapshot,
-            List<MemberToRestore> members,
-            boolean serves,
-            boolean replaces,
-            Instant now) {
+            SnapshotSummary snapshot, List<MemberToRestore> members, boolean serves, boolean replaces, Instant now) {
         String all = initialCluster(members);
-        RestoreToken token =
-                unfinished(members, serves && !replaces)
-                        .filter(t -> t.isOf(snapshot.sha256(), all))
-                        .orElseGet(() -> RestoreToken.of(snapshot.sha256(), all, now));
+        RestoreToken token = unfinished(members, serves && !replaces)
+                .filter(t -> t.isOf(snapshot.sha256(), all))
+                .orElseGet(() -> RestoreToken.of(snapshot.sha256(), all, now));
         return new RestoredCluster(snapshot, members, serves, token);
     }
 
@@ -75,24 +66,20 @@ record RestoredCluster(
 
     /** The reasons why an interrupted restore cannot be continued without losing writes. */
     List<ClusterProblem> resumeProblems() {
-        boolean started =
-                members.stream().anyMatch(m -> m.isRestored(token.text()) && m.wasStarted());
+        boolean started = members.stream().anyMatch(m -> m.isRestored(token.text()) && m.wasStarted());
         List<ClusterProblem> found = new ArrayList<>();
         for (MemberToRestore member : members) {
             if (member.token().filter(other -> other.isNewerThan(token)).isPresent()) {
-                found.add(
-                        new ClusterProblem(
-                                member.host(),
-                                "it has the data of a later restore",
-                                "resume that run instead; rappel status lists the runs"));
-            } else if (started
-                    && !member.isRestored(token.text())
-                    && !member.isPrepared(token.text())) {
-                found.add(
-                        new ClusterProblem(
-                                member.host(),
-                                "the restored cluster has started, and this member has lost its copy of the data",
-                                "if the cluster serves, replace the member with etcd-replace-member.yml; otherwise run etcd-restore.yml again"));
+                found.add(new ClusterProblem(
+                        member.host(),
+                        "it has the data of a later restore",
+                        "resume that run instead; rappel status lists the runs"));
+            } else if (started && !member.isRestored(token.text()) && !member.isPrepared(token.text())) {
+                found.add(new ClusterProblem(
+                        member.host(),
+                        "the restored cluster has started, and this member has lost its copy of the data",
+                        "if the cluster serves, replace the member with etcd-replace-member.yml; otherwise run"
+                                + " etcd-restore.yml again"));
             }
         }
         return found;
@@ -110,10 +97,9 @@ record RestoredCluster(
         return members.stream()
                 .flatMap(member -> member.bumpOf(token).stream())
                 .findFirst()
-                .orElseGet(() ->
-                        members.stream().allMatch(MemberToRestore::canBumpRevision)
-                                ? RevisionBump.of(snapshot, currentRevision(), token.time())
-                                : 0);
+                .orElseGet(() -> members.stream().allMatch(MemberToRestore::canBumpRevision)
+                        ? RevisionBump.of(snapshot, currentRevision(), token.time())
+                        : 0);
     }
 
     /**
@@ -143,8 +129,7 @@ record RestoredCluster(
     /** Whether all members use distinct local peer URLs, as on a single machine. */
     private boolean isOnOneMachine() {
         return members.stream().allMatch(MemberToRestore::isOnlyLocal)
-                && members.stream().map(MemberToRestore::peerUrls).distinct().count()
-                        == members.size();
+                && members.stream().map(MemberToRestore::peerUrls).distinct().count() == members.size();
     }
 
     List<ClusterProblem> problems() {
@@ -152,28 +137,25 @@ record RestoredCluster(
         members.forEach(member -> member.blocker(snapshot).ifPresent(found::add));
         for (MemberToRestore member : members) {
             if (members.size() > 1 && member.forcesNewCluster()) {
-                found.add(
-                        new ClusterProblem(
-                                member.host(),
-                                "its configuration has force-new-cluster: it would leave the restored"
-                                        + " cluster as soon as it starts",
-                                "remove that option"));
+                found.add(new ClusterProblem(
+                        member.host(),
+                        "its configuration has force-new-cluster: it would leave the restored"
+                                + " cluster as soon as it starts",
+                        "remove that option"));
             }
             if (found.isEmpty() && !isOnOneMachine() && member.isOnlyLocal()) {
-                found.add(
-                        new ClusterProblem(
-                                member.host(),
-                                "the other members cannot reach it at " + member.peerUrls(),
-                                "set initial-advertise-peer-urls to a reachable address"));
+                found.add(new ClusterProblem(
+                        member.host(),
+                        "the other members cannot reach it at " + member.peerUrls(),
+                        "set initial-advertise-peer-urls to a reachable address"));
             }
         }
         long names = members.stream().map(MemberToRestore::name).distinct().count();
         if (found.isEmpty() && names < members.size()) {
-            found.add(
-                    new ClusterProblem(
-                            "the hosts",
-                            "several members have the same name",
-                            "give each its own `name` in its configuration"));
+            found.add(new ClusterProblem(
+                    "the hosts",
+                    "several members have the same name",
+                    "give each its own `name` in its configuration"));
         }
         return found;
     }

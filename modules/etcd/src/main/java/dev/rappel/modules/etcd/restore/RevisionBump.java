@@ -24,8 +24,6 @@ final class RevisionBump {
         long base = snapshot.backend().lastKeyRevision();
         long gap = Math.max(snapshot.revision(), current.orElse(0)) - base;
         long bump = STEP * (1 + (gap + STEP / 2) / STEP);
-        return current.isPresent()
-                ? bump
-                : Math.max(bump, ChronoUnit.MICROS.between(Instant.EPOCH, now) - base);
+        return current.isPresent() ? bump : Math.max(bump, ChronoUnit.MICROS.between(Instant.EPOCH, now) - base);
     }
 }

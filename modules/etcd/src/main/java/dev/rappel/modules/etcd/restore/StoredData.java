@@ -34,12 +34,8 @@ import java.util.stream.Stream;
  * @param backend empty if the database is missing or damaged
  */
 record StoredData(
-        Optional<String> cluster,
-        Optional<Long> member,
-        Set<String> ancestors,
-        Optional<BackendSummary> backend) {
-    static final StoredData NONE =
-            new StoredData(Optional.empty(), Optional.empty(), Set.of(), Optional.empty());
+        Optional<String> cluster, Optional<Long> member, Set<String> ancestors, Optional<BackendSummary> backend) {
+    static final StoredData NONE = new StoredData(Optional.empty(), Optional.empty(), Set.of(), Optional.empty());
 
     /** A running member may reuse a page between two of our reads. */
     private static final int MAX_ATTEMPTS = 3;
@@ -65,9 +61,7 @@ record StoredData(
                 clusterId(state.getOrDefault("wal", "")),
                 walMetadata(state.getOrDefault("wal", ""), NODE_ID),
                 ancestors,
-                length == 0
-                        ? Optional.empty()
-                        : backend(host, dataDir + "/member/snap/db", length));
+                length == 0 ? Optional.empty() : backend(host, dataDir + "/member/snap/db", length));
     }
 
     private static List<String> words(Map<String, String> state, String name) {
@@ -98,22 +92,16 @@ record StoredData(
      * @param head the first bytes of a segment, in Base64
      */
     private static Optional<Long> walMetadata(String head, int field) {
-        ByteBuffer frames =
-                ByteBuffer.wrap(Base64.getDecoder().decode(head)).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer frames = ByteBuffer.wrap(Base64.getDecoder().decode(head)).order(ByteOrder.LITTLE_ENDIAN);
         try {
             for (int frame = 0; frame < 2; frame++) {
                 long header = frames.getLong();
                 int length = (int) header;
                 UnknownFieldSet record =
-                        UnknownFieldSet.parseFrom(
-                                ByteString.copyFrom(frames.slice(frames.position(), length)));
+                        UnknownFieldSet.parseFrom(ByteString.copyFrom(frames.slice(frames.position(), length)));
                 if (record.getField(1).getVarintList().contains((long) WAL_METADATA)) {
-                    ByteString metadata =
-                            ByteString.copyFrom(record.getField(3).getLengthDelimitedList());
-                    return UnknownFieldSet.parseFrom(metadata)
-                            .getField(field)
-                            .getVarintList()
-                            .stream()
+                    ByteString metadata = ByteString.copyFrom(record.getField(3).getLengthDelimitedList());
+                    return UnknownFieldSet.parseFrom(metadata).getField(field).getVarintList().stream()
                             .findFirst();
                 }
                 frames.position(frames.position() + length + (int) (header >>> 56 & 7));
@@ -132,18 +120,17 @@ record StoredData(
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Map<List<Long>, byte[]> cache = new HashMap<>();
             try {
-                return Optional.of(
-                        BackendSummary.read(
-                                (offset, count) -> {
-                                    List<Long> range = List.of(offset, (long) count);
-                                    byte[] bytes = cache.get(range);
-                                    if (bytes == null) {
-                                        bytes = readRange(host, path, offset, count);
-                                        cache.put(range, bytes);
-                                    }
-                                    return bytes;
-                                },
-                                length));
+                return Optional.of(BackendSummary.read(
+                        (offset, count) -> {
+                            List<Long> range = List.of(offset, (long) count);
+                            byte[] bytes = cache.get(range);
+                            if (bytes == null) {
+                                bytes = readRange(host, path, offset, count);
+                                cache.put(range, bytes);
+                            }
+                            return bytes;
+                        },
+                        length));
             } catch (IOException e) {
                 if (e.getCause() instanceof Failure failure) {
                     throw failure;
@@ -155,16 +142,13 @@ record StoredData(
         return Optional.empty();
     }
 
-    private static byte[] readRange(HostAccess host, String path, long offset, int count)
-            throws IOException {
+    private static byte[] readRange(HostAccess host, String path, long offset, int count) throws IOException {
         try {
-            ScriptResult reply =
-                    host.run(
-                            ScriptFactory.reading(
-                                    ScriptFactory.text(StoredData.class, "blocks.sh"),
-                                    path,
-                                    Long.toString(offset / BLOCK),
-                                    Integer.toString(Math.ceilDiv(count, BLOCK))));
+            ScriptResult reply = host.run(ScriptFactory.reading(
+                    ScriptFactory.text(StoredData.class, "blocks.sh"),
+                    path,
+                    Long.toString(offset / BLOCK),
+                    Integer.toString(Math.ceilDiv(count, BLOCK))));
             byte[] bytes = Base64.getMimeDecoder().decode(reply.out());
             if (bytes.length < count) {
                 throw new EOFException(path);

@@ -16,12 +16,11 @@ final class AuthProbe {
 
     AuthStatus answer() throws InterruptedException {
         try {
-            Empty answer =
-                    connection.ask(
-                            "report whether authentication is enabled",
-                            MissingJetcdCalls.AUTH_STATUS,
-                            EtcdClient.CALL_TIMEOUT,
-                            Empty.getDefaultInstance());
+            Empty answer = connection.ask(
+                    "report whether authentication is enabled",
+                    MissingJetcdCalls.AUTH_STATUS,
+                    EtcdClient.CALL_TIMEOUT,
+                    Empty.getDefaultInstance());
             return MissingJetcdCalls.isAuthEnabled(answer) ? AuthStatus.ON : AuthStatus.OFF;
         } catch (Failure e) {
             return e.is(RpcReason.UNIMPLEMENTED) ? byRead() : fromFailure(e);
@@ -30,18 +29,13 @@ final class AuthProbe {
 
     /** Falls back to an unauthenticated read, because 3.4 has no AuthStatus call. */
     private AuthStatus byRead() throws InterruptedException {
-        RangeRequest request =
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("rappel"))
-                        .setSerializable(true)
-                        .build();
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("rappel"))
+                .setSerializable(true)
+                .build();
         try {
-            var _ =
-                    connection.askAnonymously(
-                            "answer a read",
-                            KVGrpc::newBlockingStub,
-                            EtcdClient.CALL_TIMEOUT,
-                            stub -> stub.range(request));
+            var _ = connection.askAnonymously(
+                    "answer a read", KVGrpc::newBlockingStub, EtcdClient.CALL_TIMEOUT, stub -> stub.range(request));
             return AuthStatus.OFF;
         } catch (Failure e) {
             return fromFailure(e);
@@ -50,9 +44,8 @@ final class AuthProbe {
 
     /** etcd rejects a user only when authentication is enabled. */
     private static AuthStatus fromFailure(Failure failure) {
-        boolean rejected =
-                failure.is(RpcReason.ACCESS_DENIED)
-                        || (failure.reason() instanceof EtcdError error && error.isAuthRejection());
+        boolean rejected = failure.is(RpcReason.ACCESS_DENIED)
+                || (failure.reason() instanceof EtcdError error && error.isAuthRejection());
         return rejected ? AuthStatus.ON : AuthStatus.UNKNOWN;
     }
 }

@@ -15,12 +15,7 @@ import java.util.regex.Pattern;
  * @param tls empty for plain HTTP
  * @param web the separate endpoint for non-gRPC requests, if any
  */
-public record Endpoint(
-        String address,
-        int port,
-        String name,
-        Optional<EtcdClientTls> tls,
-        Optional<Endpoint> web) {
+public record Endpoint(String address, int port, String name, Optional<EtcdClientTls> tls, Optional<Endpoint> web) {
     public static final int PORT = 2379;
 
     /** Returns the URL, such as {@code https://10.0.0.7:2379}. */
@@ -53,15 +48,13 @@ public record Endpoint(
          * Matches host and port. {@link URI} rejects host names with underscores, which etcd
          * accepts.
          */
-        private static final Pattern SERVER =
-                Pattern.compile("(?:\\[([^]]+)]|([A-Za-z0-9._-]+))(?::([0-9]{1,5}))?");
+        private static final Pattern SERVER = Pattern.compile("(?:\\[([^]]+)]|([A-Za-z0-9._-]+))(?::([0-9]{1,5}))?");
 
         public static Url parse(String text) throws Failure {
             try {
                 URI uri = URI.create(text.strip());
                 boolean https = "https".equals(uri.getScheme());
-                Matcher server =
-                        SERVER.matcher(Objects.requireNonNullElse(uri.getRawAuthority(), ""));
+                Matcher server = SERVER.matcher(Objects.requireNonNullElse(uri.getRawAuthority(), ""));
                 if (server.matches() && (https || "http".equals(uri.getScheme()))) {
                     String port = server.group(3);
                     return new Url(

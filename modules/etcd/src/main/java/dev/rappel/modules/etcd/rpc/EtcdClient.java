@@ -76,17 +76,13 @@ public final class EtcdClient implements AutoCloseable {
      *
      * @param user the credentials; required only if authentication is enabled
      */
-    public static EtcdClient open(
-            HostAccess host, Endpoint endpoint, Optional<EtcdCredentials> user)
+    public static EtcdClient open(HostAccess host, Endpoint endpoint, Optional<EtcdCredentials> user)
             throws Failure, InterruptedException {
         RpcFailureExplainer explainer = new RpcFailureExplainer(host.name(), endpoint);
         GrpcConnection connection = GrpcConnection.open(host, endpoint, explainer, user);
-        HttpConnection http =
-                endpoint.web()
-                        .map(web -> MemberHttpConnections.separate(host, web))
-                        .orElseGet(() ->
-                                MemberHttpConnections.shared(
-                                        connection.bridge(), explainer, endpoint));
+        HttpConnection http = endpoint.web()
+                .map(web -> MemberHttpConnections.separate(host, web))
+                .orElseGet(() -> MemberHttpConnections.shared(connection.bridge(), explainer, endpoint));
         return new EtcdClient(endpoint, explainer, connection, http, false);
     }
 
@@ -95,10 +91,8 @@ public final class EtcdClient implements AutoCloseable {
      * 400 (net/http, {@code conn.serve}); any other status means plaintext, including the 421 of a
      * {@code host-whitelist}.
      */
-    public static boolean isPlain(HostAccess host, String address, int port)
-            throws InterruptedException {
-        Endpoint endpoint =
-                new Endpoint(address, port, address, Optional.empty(), Optional.empty());
+    public static boolean isPlain(HostAccess host, String address, int port) throws InterruptedException {
+        Endpoint endpoint = new Endpoint(address, port, address, Optional.empty(), Optional.empty());
         try (HttpConnection connection = MemberHttpConnections.separate(host, endpoint)) {
             return connection.status("/version", CALL_TIMEOUT) != 400;
         } catch (Failure other) {
@@ -147,9 +141,7 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     private <A> A callMaintenance(
-            String asked,
-            Duration deadline,
-            Function<MaintenanceGrpc.MaintenanceBlockingStub, A> work)
+            String asked, Duration deadline, Function<MaintenanceGrpc.MaintenanceBlockingStub, A> work)
             throws Failure, InterruptedException {
         return connection.ask(asked, MaintenanceGrpc::newBlockingStub, deadline, work);
     }
@@ -165,10 +157,7 @@ public final class EtcdClient implements AutoCloseable {
 
     public MemberStatus status(Duration deadline) throws Failure, InterruptedException {
         var answer =
-                callMaintenance(
-                        "report its status",
-                        deadline,
-                        stub -> stub.status(StatusRequest.getDefaultInstance()));
+                callMaintenance("report its status", deadline, stub -> stub.status(StatusRequest.getDefaultInstance()));
         try {
             return MemberStatus.of(answer);
         } catch (IOException e) {
@@ -183,11 +172,9 @@ public final class EtcdClient implements AutoCloseable {
     public String clusterVersion() throws Failure, InterruptedException {
         String body = http.get("/version", CALL_TIMEOUT);
         return VersionResponseParser.cluster(body)
-                .orElseThrow(() ->
-                        Failure.of(
-                                        Failure.Kind.FAILED,
-                                        explainer.member() + " did not report the cluster version")
-                                .why("unexpected response: " + body));
+                .orElseThrow(() -> Failure.of(
+                                Failure.Kind.FAILED, explainer.member() + " did not report the cluster version")
+                        .why("unexpected response: " + body));
     }
 
     /** Returns the member's metrics in the Prometheus text format. */
@@ -205,51 +192,39 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Like {@link #members()}, with a custom timeout. */
     public List<ListedMember> members(Duration deadline) throws Failure, InterruptedException {
-        MemberListRequest request =
-                MemberListRequest.newBuilder()
-                        .setUnknownFields(MissingJetcdCalls.linearizable())
-                        .build();
+        MemberListRequest request = MemberListRequest.newBuilder()
+                .setUnknownFields(MissingJetcdCalls.linearizable())
+                .build();
         return connection
-                .ask(
-                        "list the members",
-                        ClusterGrpc::newBlockingStub,
-                        deadline,
-                        stub -> stub.memberList(request))
+                .ask("list the members", ClusterGrpc::newBlockingStub, deadline, stub -> stub.memberList(request))
                 .getMembersList()
                 .stream()
-                .map(m ->
-                        new ListedMember(
-                                m.getID(),
-                                m.getName(),
-                                m.getPeerURLsList(),
-                                m.getClientURLsList(),
-                                m.getIsLearner()))
+                .map(m -> new ListedMember(
+                        m.getID(), m.getName(), m.getPeerURLsList(), m.getClientURLsList(), m.getIsLearner()))
                 .toList();
     }
 
     /** Adds a learner, which must then be started. */
     public void addLearner(List<String> peerUrls) throws Failure, InterruptedException {
-        MemberAddRequest request =
-                MemberAddRequest.newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true).build();
-        var _ =
-                callCluster(
-                        "add the member " + String.join(",", peerUrls),
-                        stub -> stub.memberAdd(request));
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addAllPeerURLs(peerUrls)
+                .setIsLearner(true)
+                .build();
+        var _ = callCluster("add the member " + String.join(",", peerUrls), stub -> stub.memberAdd(request));
     }
 
     /** Promotes a learner to a voter. Fails until the learner has caught up. */
     public void promote(long learner) throws Failure, InterruptedException {
-        MemberPromoteRequest request = MemberPromoteRequest.newBuilder().setID(learner).build();
+        MemberPromoteRequest request =
+                MemberPromoteRequest.newBuilder().setID(learner).build();
         var _ = callCluster("promote the learner", stub -> stub.memberPromote(request));
     }
 
     /** Removes a member from the cluster permanently. */
     public void remove(long member) throws Failure, InterruptedException {
-        MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(member).build();
-        var _ =
-                callCluster(
-                        "remove the member " + MemberStatus.hex(member),
-                        stub -> stub.memberRemove(request));
+        MemberRemoveRequest request =
+                MemberRemoveRequest.newBuilder().setID(member).build();
+        var _ = callCluster("remove the member " + MemberStatus.hex(member), stub -> stub.memberRemove(request));
     }
 
     /** Uses the longer timeout, because a membership change waits for the quorum to commit it. */
@@ -275,36 +250,33 @@ public final class EtcdClient implements AutoCloseable {
 
     private RevisionAndTerm read(String asked, boolean serializable, Duration deadline)
             throws Failure, InterruptedException {
-        RangeRequest request =
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("rappel"))
-                        .setKeysOnly(true)
-                        .setSerializable(serializable)
-                        .build();
-        ResponseHeader header = callKv(asked, deadline, stub -> stub.range(request).getHeader());
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("rappel"))
+                .setKeysOnly(true)
+                .setSerializable(serializable)
+                .build();
+        ResponseHeader header =
+                callKv(asked, deadline, stub -> stub.range(request).getHeader());
         return new RevisionAndTerm(header.getRevision(), header.getRaftTerm());
     }
 
     /** Counts all keys with a linearizable read. */
     public long countKeys() throws Failure, InterruptedException {
-        RangeRequest request =
-                RangeRequest.newBuilder()
-                        .setKey(ALL_KEYS)
-                        .setRangeEnd(ALL_KEYS)
-                        .setCountOnly(true)
-                        .build();
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ALL_KEYS)
+                .setRangeEnd(ALL_KEYS)
+                .setCountOnly(true)
+                .build();
         return callKv("count its keys", CALL_TIMEOUT.multipliedBy(6), stub -> stub.range(request))
                 .getCount();
     }
 
     /** Writes a key and returns the new revision. */
-    public long put(String key, String value, Duration deadline)
-            throws Failure, InterruptedException {
-        PutRequest request =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFromUtf8(value))
-                        .build();
+    public long put(String key, String value, Duration deadline) throws Failure, InterruptedException {
+        PutRequest request = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8(value))
+                .build();
         return callKv("write the key " + key, deadline, stub -> stub.put(request))
                 .getHeader()
                 .getRevision();
@@ -320,36 +292,31 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Lists the alarms of all members. */
     public List<MemberAlarm> alarms() throws Failure, InterruptedException {
-        AlarmRequest request =
-                AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
-        return callMaintenance("list the alarms", CALL_TIMEOUT, stub -> stub.alarm(request))
-                .getAlarmsList()
-                .stream()
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.GET)
+                .build();
+        return callMaintenance("list the alarms", CALL_TIMEOUT, stub -> stub.alarm(request)).getAlarmsList().stream()
                 .map(MemberAlarm::of)
                 .toList();
     }
 
     /** Disarms an alarm. */
     public void disarm(MemberAlarm alarm) throws Failure, InterruptedException {
-        AlarmRequest request =
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setMemberID(alarm.member())
-                        .setAlarm(AlarmType.valueOf(alarm.kind()))
-                        .build();
-        var _ =
-                callMaintenance(
-                        "disarm the alarm " + alarm.kind(), CALL_TIMEOUT, stub -> stub.alarm(request));
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                .setMemberID(alarm.member())
+                .setAlarm(AlarmType.valueOf(alarm.kind()))
+                .build();
+        var _ = callMaintenance("disarm the alarm " + alarm.kind(), CALL_TIMEOUT, stub -> stub.alarm(request));
     }
 
     /** Whether the revision has been compacted. */
     public boolean isCompacted(long revision) throws Failure, InterruptedException {
-        RangeRequest request =
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("rappel"))
-                        .setRevision(revision)
-                        .setKeysOnly(true)
-                        .build();
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("rappel"))
+                .setRevision(revision)
+                .setKeysOnly(true)
+                .build();
         try {
             var _ = callKv("read the revision " + revision, CALL_TIMEOUT, stub -> stub.range(request));
             return false;
@@ -363,8 +330,10 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Compacts the history before a revision, and waits until it is physically removed. */
     public void compact(long revision, Duration deadline) throws Failure, InterruptedException {
-        CompactionRequest request =
-                CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
+        CompactionRequest request = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(true)
+                .build();
         var _ = callKv("compact its history", deadline, stub -> stub.compact(request));
     }
 
@@ -373,11 +342,8 @@ public final class EtcdClient implements AutoCloseable {
      * meanwhile.
      */
     public void defragment(Duration deadline) throws Failure, InterruptedException {
-        var _ =
-                callMaintenance(
-                        "defragment its database",
-                        deadline,
-                        stub -> stub.defragment(DefragmentRequest.getDefaultInstance()));
+        var _ = callMaintenance(
+                "defragment its database", deadline, stub -> stub.defragment(DefragmentRequest.getDefaultInstance()));
     }
 
     /**
@@ -386,8 +352,7 @@ public final class EtcdClient implements AutoCloseable {
      */
     public DataHash hash(long revision, Duration deadline) throws Failure, InterruptedException {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        HashKVResponse answer =
-                callMaintenance("hash its data", deadline, stub -> stub.hashKV(request));
+        HashKVResponse answer = callMaintenance("hash its data", deadline, stub -> stub.hashKV(request));
         return new DataHash(
                 answer.getHeader().getMemberId(),
                 answer.getHash(),
@@ -397,12 +362,12 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Transfers leadership. Must be called on the leader. */
     public void moveLeader(long to) throws Failure, InterruptedException {
-        MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(to).build();
-        var _ =
-                callMaintenance(
-                        "transfer leadership to " + MemberStatus.hex(to),
-                        CALL_TIMEOUT.multipliedBy(3),
-                        stub -> stub.moveLeader(request));
+        MoveLeaderRequest request =
+                MoveLeaderRequest.newBuilder().setTargetID(to).build();
+        var _ = callMaintenance(
+                "transfer leadership to " + MemberStatus.hex(to),
+                CALL_TIMEOUT.multipliedBy(3),
+                stub -> stub.moveLeader(request));
     }
 
     /**
@@ -414,18 +379,13 @@ public final class EtcdClient implements AutoCloseable {
      */
     public void downgrade(DowngradeAction action, String target, Duration deadline)
             throws Failure, InterruptedException {
-        String asked =
-                switch (action) {
-                    case VALIDATE -> "validate a downgrade to " + target;
-                    case ENABLE -> "enable the downgrade to " + target;
-                    case CANCEL -> "cancel the downgrade";
-                };
-        var _ =
-                connection.ask(
-                        asked,
-                        MissingJetcdCalls.DOWNGRADE,
-                        deadline,
-                        MissingJetcdCalls.downgrade(action, target));
+        String asked = switch (action) {
+            case VALIDATE -> "validate a downgrade to " + target;
+            case ENABLE -> "enable the downgrade to " + target;
+            case CANCEL -> "cancel the downgrade";
+        };
+        var _ = connection.ask(
+                asked, MissingJetcdCalls.DOWNGRADE, deadline, MissingJetcdCalls.downgrade(action, target));
     }
 
     /**
@@ -453,16 +413,13 @@ public final class EtcdClient implements AutoCloseable {
      * @param deadline the timeout for the whole transfer
      * @return the number of bytes written
      */
-    public long snapshot(OutputStream to, Duration deadline)
-            throws Failure, InterruptedException, IOException {
-        Iterator<SnapshotResponse> parts =
-                callMaintenance(
-                        "start a snapshot",
-                        deadline,
-                        stub -> stub.snapshot(SnapshotRequest.getDefaultInstance()));
+    public long snapshot(OutputStream to, Duration deadline) throws Failure, InterruptedException, IOException {
+        Iterator<SnapshotResponse> parts = callMaintenance(
+                "start a snapshot", deadline, stub -> stub.snapshot(SnapshotRequest.getDefaultInstance()));
         long size = 0;
         while (connection.call("finish sending the snapshot", parts::hasNext)) {
-            ByteString blob = connection.call("finish sending the snapshot", parts::next).getBlob();
+            ByteString blob =
+                    connection.call("finish sending the snapshot", parts::next).getBlob();
             blob.writeTo(to);
             size += blob.size();
         }

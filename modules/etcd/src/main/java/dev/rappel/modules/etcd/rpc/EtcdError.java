@@ -40,19 +40,16 @@ public enum EtcdError implements Failure.Reason {
 
     /** Classifies the description of a gRPC status; empty if it is not one of etcd's errors. */
     static Optional<EtcdError> parse(String description) {
-        return Stream.of(values()).filter(error -> description.contains(error.phrase)).findFirst();
+        return Stream.of(values())
+                .filter(error -> description.contains(error.phrase))
+                .findFirst();
     }
 
     /** Whether the server rejected the caller's credentials or permissions. */
     public boolean isAuthRejection() {
         return switch (this) {
-            case USER_EMPTY,
-                    USER_NOT_FOUND,
-                    AUTH_FAILED,
-                    PERMISSION_DENIED,
-                    INVALID_AUTH_TOKEN,
-                    AUTH_OLD_REVISION ->
-                    true;
+            case USER_EMPTY, USER_NOT_FOUND, AUTH_FAILED, PERMISSION_DENIED, INVALID_AUTH_TOKEN, AUTH_OLD_REVISION ->
+                true;
             default -> false;
         };
     }

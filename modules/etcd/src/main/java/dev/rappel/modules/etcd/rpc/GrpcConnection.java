@@ -45,8 +45,7 @@ final class GrpcConnection implements AutoCloseable {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
     private static final int MAX_RESPONSE_SIZE = 64 << 20;
-    private static final Metadata.Key<String> TOKEN =
-            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     private final RpcFailureExplainer explainer;
     private final NettyBridge bridge;
@@ -77,14 +76,10 @@ final class GrpcConnection implements AutoCloseable {
      * @param user the credentials; required only if authentication is enabled
      */
     static GrpcConnection open(
-            HostAccess host,
-            Endpoint endpoint,
-            RpcFailureExplainer explainer,
-            Optional<EtcdCredentials> user)
+            HostAccess host, Endpoint endpoint, RpcFailureExplainer explainer, Optional<EtcdCredentials> user)
             throws Failure, InterruptedException {
         GrpcLogSilencer.silence();
-        NettyBridge.Dial dial =
-                () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.FIRST_CALL_TIMEOUT);
+        NettyBridge.Dial dial = () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.FIRST_CALL_TIMEOUT);
         // Build the SSL context before connecting, because the first build is slow.
         Optional<SslContext> tls = Optional.empty();
         if (endpoint.tls().isPresent()) {
@@ -98,14 +93,13 @@ final class GrpcConnection implements AutoCloseable {
         }
         boolean opened = false;
         try {
-            NettyChannelBuilder builder =
-                    NettyChannelBuilder.forAddress(bridge.address())
-                            .channelType(LocalChannel.class, LocalAddress.class)
-                            .eventLoopGroup(bridge.group())
-                            .directExecutor()
-                            .disableRetry()
-                            .overrideAuthority(endpoint.authority())
-                            .maxInboundMessageSize(MAX_RESPONSE_SIZE);
+            NettyChannelBuilder builder = NettyChannelBuilder.forAddress(bridge.address())
+                    .channelType(LocalChannel.class, LocalAddress.class)
+                    .eventLoopGroup(bridge.group())
+                    .directExecutor()
+                    .disableRetry()
+                    .overrideAuthority(endpoint.authority())
+                    .maxInboundMessageSize(MAX_RESPONSE_SIZE);
             if (tls.isPresent()) {
                 builder.negotiationType(NegotiationType.TLS).sslContext(tls.get());
             } else {
@@ -115,10 +109,8 @@ final class GrpcConnection implements AutoCloseable {
             AtomicBoolean disconnected = new AtomicBoolean();
             closeOnGoAway(bare, bridge, disconnected);
             GrpcConnection connection =
-                    new GrpcConnection(
-                            explainer, bridge, bare, bare, disconnected, Optional.empty());
-            GrpcConnection authenticated =
-                    user.isPresent() ? connection.authenticateAs(user.get()) : connection;
+                    new GrpcConnection(explainer, bridge, bare, bare, disconnected, Optional.empty());
+            GrpcConnection authenticated = user.isPresent() ? connection.authenticateAs(user.get()) : connection;
             opened = true;
             return authenticated;
         } finally {
@@ -133,33 +125,27 @@ final class GrpcConnection implements AutoCloseable {
      * server, and grpc-go waits a second for the client (grpc-go issue 5358), which would delay the
      * member's shutdown.
      */
-    private static void closeOnGoAway(
-            ManagedChannel bare, NettyBridge bridge, AtomicBoolean disconnected) {
+    private static void closeOnGoAway(ManagedChannel bare, NettyBridge bridge, AtomicBoolean disconnected) {
         ConnectivityState before = bare.getState(false);
         if (before != ConnectivityState.SHUTDOWN) {
-            bare.notifyWhenStateChanged(
-                    before,
-                    () -> {
-                        if (before == ConnectivityState.READY) {
-                            disconnected.set(true);
-                            bridge.closeConnectionsAfter(GOAWAY_GRACE);
-                        }
-                        closeOnGoAway(bare, bridge, disconnected);
-                    });
+            bare.notifyWhenStateChanged(before, () -> {
+                if (before == ConnectivityState.READY) {
+                    disconnected.set(true);
+                    bridge.closeConnectionsAfter(GOAWAY_GRACE);
+                }
+                closeOnGoAway(bare, bridge, disconnected);
+            });
         }
     }
 
-    private GrpcConnection authenticateAs(EtcdCredentials user)
-            throws Failure, InterruptedException {
+    private GrpcConnection authenticateAs(EtcdCredentials user) throws Failure, InterruptedException {
         Optional<Value.Secret> given = user.token().isPresent() ? user.token() : token(user);
         if (given.isEmpty() || !(given.get().reveal() instanceof Value.Text(String text))) {
             return this;
         }
         Metadata headers = new Metadata();
         headers.put(TOKEN, text);
-        Channel authenticated =
-                ClientInterceptors.intercept(
-                        bare, MetadataUtils.newAttachHeadersInterceptor(headers));
+        Channel authenticated = ClientInterceptors.intercept(bare, MetadataUtils.newAttachHeadersInterceptor(headers));
         return new GrpcConnection(explainer, bridge, bare, authenticated, disconnected, given);
     }
 
@@ -169,22 +155,19 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /** Authenticates the user; returns empty if authentication is disabled. */
-    private Optional<Value.Secret> token(EtcdCredentials user)
-            throws Failure, InterruptedException {
-        String password =
-                user.password().reveal() instanceof Value.Scalar scalar ? scalar.written() : "";
-        AuthenticateRequest request =
-                AuthenticateRequest.newBuilder().setName(user.user()).setPassword(password).build();
+    private Optional<Value.Secret> token(EtcdCredentials user) throws Failure, InterruptedException {
+        String password = user.password().reveal() instanceof Value.Scalar scalar ? scalar.written() : "";
+        AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                .setName(user.user())
+                .setPassword(password)
+                .build();
         try {
-            return Optional.of(
-                    askAnonymously(
-                            "authenticate the user " + user.user(),
-                            AuthGrpc::newBlockingStub,
-                            EtcdClient.CALL_TIMEOUT,
-                            stub ->
-                                    new Value.Secret(
-                                            new Value.Text(
-                                                    stub.authenticate(request).getToken()))));
+            return Optional.of(askAnonymously(
+                    "authenticate the user " + user.user(),
+                    AuthGrpc::newBlockingStub,
+                    EtcdClient.CALL_TIMEOUT,
+                    stub -> new Value.Secret(
+                            new Value.Text(stub.authenticate(request).getToken()))));
         } catch (Failure e) {
             if (e.is(EtcdError.AUTH_NOT_ENABLED)) {
                 return Optional.empty();
@@ -248,13 +231,11 @@ final class GrpcConnection implements AutoCloseable {
             throws Failure, InterruptedException {
         return call(
                 action,
-                () ->
-                        ClientCalls.blockingUnaryCall(
-                                channel,
-                                method,
-                                CallOptions.DEFAULT.withDeadlineAfter(
-                                        deadline.toNanos(), TimeUnit.NANOSECONDS),
-                                request));
+                () -> ClientCalls.blockingUnaryCall(
+                        channel,
+                        method,
+                        CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS),
+                        request));
     }
 
     /** Runs a gRPC operation and converts its errors to failures. */
@@ -289,8 +270,7 @@ final class GrpcConnection implements AutoCloseable {
                 && description.startsWith("Connection closed while performing TLS negotiation");
     }
 
-    private <A> A retryUnsent(String action, Supplier<A> work)
-            throws Failure, InterruptedException {
+    private <A> A retryUnsent(String action, Supplier<A> work) throws Failure, InterruptedException {
         Countdown countdown = new Countdown(EtcdClient.CALL_TIMEOUT);
         while (true) {
             resetBackoff();

@@ -7,8 +7,7 @@ import java.util.List;
  *
  * @param name empty until the member has been started for the first time
  */
-public record ListedMember(
-        long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
+public record ListedMember(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
     public ListedMember {
         peerUrls = List.copyOf(peerUrls);
         clientUrls = List.copyOf(clientUrls);

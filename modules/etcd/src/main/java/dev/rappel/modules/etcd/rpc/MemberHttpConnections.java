@@ -11,22 +11,16 @@ final class MemberHttpConnections {
     private MemberHttpConnections() {}
 
     /** Creates a connection that shares the bridge of the member's gRPC connection. */
-    static HttpConnection shared(
-            NettyBridge bridge, RpcFailureExplainer explainer, Endpoint endpoint) {
+    static HttpConnection shared(NettyBridge bridge, RpcFailureExplainer explainer, Endpoint endpoint) {
         return new HttpConnection(bridge, server(endpoint), failures(explainer), () -> {});
     }
 
     /** Creates a connection to a separate HTTP address. It is opened on the first request. */
     static HttpConnection separate(HostAccess host, Endpoint endpoint) {
-        NettyBridge bridge =
-                new NettyBridge(
-                        Optional.empty(),
-                        () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.CALL_TIMEOUT));
+        NettyBridge bridge = new NettyBridge(
+                Optional.empty(), () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.CALL_TIMEOUT));
         return new HttpConnection(
-                bridge,
-                server(endpoint),
-                failures(new RpcFailureExplainer(host.name(), endpoint)),
-                bridge::close);
+                bridge, server(endpoint), failures(new RpcFailureExplainer(host.name(), endpoint)), bridge::close);
     }
 
     private static HttpConnection.Server server(Endpoint endpoint) {
@@ -34,19 +28,14 @@ final class MemberHttpConnections {
                 endpoint.authority(),
                 endpoint.name(),
                 endpoint.port(),
-                () ->
-                        endpoint.tls().isPresent()
-                                ? Optional.of(endpoint.tls().get().forHttp())
-                                : Optional.empty());
+                () -> endpoint.tls().isPresent()
+                        ? Optional.of(endpoint.tls().get().forHttp())
+                        : Optional.empty());
     }
 
     private static HttpConnection.Failures failures(RpcFailureExplainer explainer) {
-        return (path, why, trouble) ->
-                trouble.map(t -> explainer.unreachable("answer GET " + path, t))
-                        .orElseGet(() ->
-                                Failure.of(
-                                                Failure.Kind.FAILED,
-                                                explainer.member() + " did not answer GET " + path)
-                                        .why(why));
+        return (path, why, trouble) -> trouble.map(t -> explainer.unreachable("answer GET " + path, t))
+                .orElseGet(() -> Failure.of(Failure.Kind.FAILED, explainer.member() + " did not answer GET " + path)
+                        .why(why));
     }
 }

@@ -81,10 +81,9 @@ public record MemberStatus(
 
     static MemberStatus of(StatusResponse answer) throws IOException {
         UnknownFieldSet newer = answer.getUnknownFields();
-        Optional<String> storage =
-                last(newer, STORAGE_VERSION)
-                        .map(ByteString::toStringUtf8)
-                        .filter(s -> !s.isEmpty() && !s.equals("unknown"));
+        Optional<String> storage = last(newer, STORAGE_VERSION)
+                .map(ByteString::toStringUtf8)
+                .filter(s -> !s.isEmpty() && !s.equals("unknown"));
         Optional<Downgrade> downgrade = Optional.empty();
         Optional<ByteString> info = last(newer, DOWNGRADE_INFO);
         if (info.isPresent()) {

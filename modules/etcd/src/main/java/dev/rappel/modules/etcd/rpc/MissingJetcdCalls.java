@@ -12,11 +12,9 @@ import java.util.List;
  * come from etcd's rpc.proto.
  */
 public final class MissingJetcdCalls {
-    public static final MethodDescriptor<Empty, Empty> DOWNGRADE =
-            method("etcdserverpb.Maintenance/Downgrade");
+    public static final MethodDescriptor<Empty, Empty> DOWNGRADE = method("etcdserverpb.Maintenance/Downgrade");
 
-    public static final MethodDescriptor<Empty, Empty> AUTH_STATUS =
-            method("etcdserverpb.Auth/AuthStatus");
+    public static final MethodDescriptor<Empty, Empty> AUTH_STATUS = method("etcdserverpb.Auth/AuthStatus");
 
     private static final int DOWNGRADE_ACTION = 1;
     private static final int DOWNGRADE_TARGET = 2;
@@ -37,14 +35,13 @@ public final class MissingJetcdCalls {
     /** Builds a {@link #DOWNGRADE} request. */
     static Empty downgrade(DowngradeAction action, String target) {
         return Empty.newBuilder()
-                .setUnknownFields(
-                        number(DOWNGRADE_ACTION, action.number()).toBuilder()
-                                .addField(
-                                        DOWNGRADE_TARGET,
-                                        UnknownFieldSet.Field.newBuilder()
-                                                .addLengthDelimited(ByteString.copyFromUtf8(target))
-                                                .build())
-                                .build())
+                .setUnknownFields(number(DOWNGRADE_ACTION, action.number()).toBuilder()
+                        .addField(
+                                DOWNGRADE_TARGET,
+                                UnknownFieldSet.Field.newBuilder()
+                                        .addLengthDelimited(ByteString.copyFromUtf8(target))
+                                        .build())
+                        .build())
                 .build();
     }
 
@@ -64,7 +61,9 @@ public final class MissingJetcdCalls {
 
     private static UnknownFieldSet number(int field, long value) {
         return UnknownFieldSet.newBuilder()
-                .addField(field, UnknownFieldSet.Field.newBuilder().addVarint(value).build())
+                .addField(
+                        field,
+                        UnknownFieldSet.Field.newBuilder().addVarint(value).build())
                 .build();
     }
 }

@@ -41,53 +41,46 @@ final class RpcFailureExplainer {
         Optional<Throwable> tls = tls(thrown);
         if (tls.isPresent()) {
             return Failure.of(Failure.Kind.FAILED, what)
-                    .reason(
-                            tls.get() instanceof SslHandshakeTimeoutException
-                                    ? RpcReason.TIMEOUT
-                                    : RpcReason.TLS)
+                    .reason(tls.get() instanceof SslHandshakeTimeoutException ? RpcReason.TIMEOUT : RpcReason.TLS)
                     .why("TLS: " + tlsReason(tls.get()))
                     .help(tlsHelp(tls.get()))
                     .cause(thrown);
         }
-        String description = Optional.ofNullable(thrown.getStatus().getDescription()).orElse("");
+        String description =
+                Optional.ofNullable(thrown.getStatus().getDescription()).orElse("");
         Failure.Reason reason = reason(code, description);
-        Failure explained =
-                switch (code) {
-                    case DEADLINE_EXCEEDED ->
-                            Failure.of(Failure.Kind.FAILED, what)
-                                    .why("timed out")
-                                    .help(
-                                            "check whether the cluster has a leader, and the member's"
-                                                    + " journal")
-                                    .cause(thrown);
-                    case UNAVAILABLE ->
-                            Failure.of(Failure.Kind.FAILED, what)
-                                    .why(
-                                            description.isEmpty()
-                                                            || description.contains("io exception")
-                                                    ? "the connection was closed"
-                                                            + causeSuffix(thrown)
-                                                    : description)
-                                    .help(
-                                            endpoint.tls().isPresent()
-                                                    ? "check in the member's journal that it is running and accepts the client certificate"
-                                                    : "check whether the member is running, and whether it requires TLS")
-                                    .cause(thrown);
-                    case UNAUTHENTICATED, PERMISSION_DENIED ->
-                            Failure.of(Failure.Kind.REFUSED, what)
-                                    .why(description)
-                                    .help(AuthStatus.CREDENTIALS_HELP)
-                                    .cause(thrown);
-                    default -> {
-                        Failure failure =
-                                Failure.of(Failure.Kind.FAILED, what)
-                                        .why(description.isEmpty() ? codeName(code) : description)
-                                        .cause(thrown);
-                        yield reason.equals(EtcdError.USER_EMPTY)
-                                ? failure.help("authentication is enabled: " + AuthStatus.CREDENTIALS_HELP)
-                                : failure;
-                    }
-                };
+        Failure explained = switch (code) {
+            case DEADLINE_EXCEEDED ->
+                Failure.of(Failure.Kind.FAILED, what)
+                        .why("timed out")
+                        .help("check whether the cluster has a leader, and the member's" + " journal")
+                        .cause(thrown);
+            case UNAVAILABLE ->
+                Failure.of(Failure.Kind.FAILED, what)
+                        .why(
+                                description.isEmpty() || description.contains("io exception")
+                                        ? "the connection was closed" + causeSuffix(thrown)
+                                        : description)
+                        .help(
+                                endpoint.tls().isPresent()
+                                        ? "check in the member's journal that it is running and accepts the client"
+                                                + " certificate"
+                                        : "check whether the member is running, and whether it requires TLS")
+                        .cause(thrown);
+            case UNAUTHENTICATED, PERMISSION_DENIED ->
+                Failure.of(Failure.Kind.REFUSED, what)
+                        .why(description)
+                        .help(AuthStatus.CREDENTIALS_HELP)
+                        .cause(thrown);
+            default -> {
+                Failure failure = Failure.of(Failure.Kind.FAILED, what)
+                        .why(description.isEmpty() ? codeName(code) : description)
+                        .cause(thrown);
+                yield reason.equals(EtcdError.USER_EMPTY)
+                        ? failure.help("authentication is enabled: " + AuthStatus.CREDENTIALS_HELP)
+                        : failure;
+            }
+        };
         return explained.reason(reason);
     }
 
@@ -103,9 +96,7 @@ final class RpcFailureExplainer {
             case UNIMPLEMENTED -> RpcReason.UNIMPLEMENTED;
             // Older servers report the caller's deadline this way when they notice it first.
             case UNKNOWN ->
-                    description.equals("context deadline exceeded")
-                            ? RpcReason.TIMEOUT
-                            : Failure.Reason.UNKNOWN;
+                description.equals("context deadline exceeded") ? RpcReason.TIMEOUT : Failure.Reason.UNKNOWN;
             default -> Failure.Reason.UNKNOWN;
         };
     }
@@ -115,8 +106,7 @@ final class RpcFailureExplainer {
      * stopped member is an ordinary failure.
      */
     Failure unreachable(String action, Failure cause) {
-        Failure.Kind kind =
-                cause.kind() == Failure.Kind.UNREACHABLE ? cause.kind() : Failure.Kind.FAILED;
+        Failure.Kind kind = cause.kind() == Failure.Kind.UNREACHABLE ? cause.kind() : Failure.Kind.FAILED;
         return Failure.of(kind, member() + " did not " + action)
                 .why(cause.getMessage())
                 .help("check the unit name, and that the member is running: systemctl status")
@@ -147,8 +137,7 @@ final class RpcFailureExplainer {
 
     private static String tlsReason(Throwable tls) {
         String message = String.valueOf(tls.getMessage());
-        if (message.contains("unable to find valid certification path")
-                || message.contains("PKIX path")) {
+        if (message.contains("unable to find valid certification path") || message.contains("PKIX path")) {
             return "the member's certificate is signed by an untrusted CA";
         } else if (message.contains("not an SSL/TLS record")) {
             return "the member answers without TLS";
@@ -168,13 +157,13 @@ final class RpcFailureExplainer {
         String message = String.valueOf(tls.getMessage());
         if (message.contains("alert: certificate_expired")) {
             return "renew the file in etcd_client_cert, or the member's cert-file if that is not set";
-        } else if (message.contains("No subject alternative")
-                || message.contains("No name matching")) {
+        } else if (message.contains("No subject alternative") || message.contains("No name matching")) {
             return "set etcd_endpoint to a name that its certificate is valid for";
         } else if (message.contains("bad_certificate")
                 || message.contains("certificate_required")
                 || message.contains("alert: unknown_ca")) {
-            return "set etcd_client_cert and etcd_client_key to a certificate signed by the member's trusted-ca-file, and its key";
+            return "set etcd_client_cert and etcd_client_key to a certificate signed by the member's trusted-ca-file,"
+                    + " and its key";
         } else if (message.contains("not an SSL/TLS record")) {
             return "set etcd_endpoint to an http:// URL";
         } else if (message.startsWith(EXPIRED)) {

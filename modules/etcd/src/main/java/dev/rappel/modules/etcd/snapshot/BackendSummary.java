@@ -44,10 +44,9 @@ public record BackendSummary(
         try {
             BoltTree tree = BoltTree.open(source, length);
             long lastKey = revision(tree.lastKey("key"));
-            long compacted =
-                    Math.max(
-                            revision(tree.value("meta", "scheduledCompactRev")),
-                            revision(tree.value("meta", "finishedCompactRev")));
+            long compacted = Math.max(
+                    revision(tree.value("meta", "scheduledCompactRev")),
+                    revision(tree.value("meta", "finishedCompactRev")));
             List<ListedMember> members = new ArrayList<>();
             tree.forEach("members", (_, json) -> members.add(member(json)));
             List<MemberAlarm> alarms = new ArrayList<>();
@@ -56,9 +55,7 @@ public record BackendSummary(
                     lastKey,
                     Math.max(lastKey, compacted),
                     tree.value("meta", "storageVersion")
-                            .flatMap(text ->
-                                    MinorVersion.parse(
-                                            new String(text, StandardCharsets.US_ASCII))),
+                            .flatMap(text -> MinorVersion.parse(new String(text, StandardCharsets.US_ASCII))),
                     members,
                     alarms);
         } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
@@ -74,8 +71,8 @@ public record BackendSummary(
     }
 
     private static ListedMember member(ByteBuffer stored) throws IOException {
-        JsonNode json =
-                new ObjectMapper().readTree(StandardCharsets.UTF_8.decode(stored).toString());
+        JsonNode json = new ObjectMapper()
+                .readTree(StandardCharsets.UTF_8.decode(stored).toString());
         return new ListedMember(
                 json.path("id").bigIntegerValue().longValue(),
                 json.path("name").asText(),

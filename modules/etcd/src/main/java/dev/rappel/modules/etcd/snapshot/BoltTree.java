@@ -76,8 +76,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
     /** Returns the value of a key in a bucket, if it exists. */
     Optional<byte[]> value(String bucket, String key) throws IOException {
         Optional<Page> page = bucket(bucket);
-        Optional<ByteBuffer> found =
-                page.isEmpty() ? Optional.empty() : entry(key, page.get(), MAX_DEPTH);
+        Optional<ByteBuffer> found = page.isEmpty() ? Optional.empty() : entry(key, page.get(), MAX_DEPTH);
         return found.map(value -> {
             byte[] bytes = new byte[value.remaining()];
             value.get(bytes);
@@ -124,12 +123,9 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
             throw new IOException("page " + number + " is beyond the end of the file");
         }
         byte[] bytes = file.read(number * size, (int) size);
-        long pages =
-                1L
-                        + Integer.toUnsignedLong(
-                                ByteBuffer.wrap(bytes)
-                                        .order(ByteOrder.LITTLE_ENDIAN)
-                                        .getInt(HEADER - Integer.BYTES));
+        long pages = 1L
+                + Integer.toUnsignedLong(
+                        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(HEADER - Integer.BYTES));
         if ((number + pages) * size > length || pages * size > Integer.MAX_VALUE) {
             throw new IOException("page " + number + " extends beyond the end of the file");
         }
@@ -162,16 +158,13 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
                 break;
             }
         }
-        Optional<Meta> newer =
-                Stream.concat(first.stream(), second.stream())
-                        .max(Comparator.comparingLong(Meta::txid));
+        Optional<Meta> newer = Stream.concat(first.stream(), second.stream()).max(Comparator.comparingLong(Meta::txid));
         if (newer.isEmpty()) {
             throw new IOException("both meta pages are corrupt");
         }
         long actualPages = end / newer.get().page;
         if (newer.get().pages > actualPages) {
-            throw new IOException(
-                    "it should have " + newer.get().pages + " pages but has " + actualPages);
+            throw new IOException("it should have " + newer.get().pages + " pages but has " + actualPages);
         }
         return newer.get();
     }
@@ -188,18 +181,12 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
     private static Optional<Meta> meta(BackendSummary.Source in, long at) throws IOException {
         byte[] bytes = in.read(at, META);
         ByteBuffer fields = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        boolean valid =
-                fields.getInt(16) == MAGIC
-                        && fields.getInt(20) == VERSION
-                        && fields.getInt(24) > 0
-                        && fields.getLong(72) == fnv1a(bytes, 16, 72);
+        boolean valid = fields.getInt(16) == MAGIC
+                && fields.getInt(20) == VERSION
+                && fields.getInt(24) > 0
+                && fields.getLong(72) == fnv1a(bytes, 16, 72);
         return valid
-                ? Optional.of(
-                        new Meta(
-                                fields.getInt(24),
-                                fields.getLong(56),
-                                fields.getLong(64),
-                                fields.getLong(32)))
+                ? Optional.of(new Meta(fields.getInt(24), fields.getLong(56), fields.getLong(64), fields.getLong(32)))
                 : Optional.empty();
     }
 

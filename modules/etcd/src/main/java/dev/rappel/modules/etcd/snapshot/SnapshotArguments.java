@@ -12,24 +12,26 @@ import java.time.Duration;
 /** Arguments of {@code etcd.snapshot}. */
 public record SnapshotArguments(
         @Doc("The directory for the snapshot, on the machine that runs rappel. Created if missing.")
-                @ExampleValue("backups/prod")
-                Path folder,
-        @Doc(
-                        "How many snapshots of this cluster and version to keep, including the new one. 0 keeps all.")
-                @DefaultValue("0")
-                @ExampleValue("5")
-                int keep,
+        @ExampleValue("backups/prod")
+        Path folder,
+
+        @Doc("How many snapshots of this cluster and version to keep, including the new one. 0 keeps all.")
+        @DefaultValue("0")
+        @ExampleValue("5")
+        int keep,
+
         @Doc("The timeout for taking the snapshot.")
-                @DefaultFromVariable("etcd_snapshot_timeout")
-                @DefaultValue("10m")
-                @ExampleValue("30m")
-                Duration timeout,
-        @Doc(
-                        "The timeout for each member to hash its data beforehand. No snapshot is taken if the hashes differ.")
-                @DefaultFromVariable("etcd_hash_timeout")
-                @DefaultValue("10m")
-                @ExampleValue("30m")
-                Duration hashTimeout,
+        @DefaultFromVariable("etcd_snapshot_timeout")
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration timeout,
+
+        @Doc("The timeout for each member to hash its data beforehand. No snapshot is taken if the hashes differ.")
+        @DefaultFromVariable("etcd_hash_timeout")
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration hashTimeout,
+
         @FlattenedRecord MemberAccess access) {
     public SnapshotArguments {
         if (keep < 0) {

@@ -23,24 +23,21 @@ final class SnapshotDirectoryCheck {
             existing = existing.getParent();
         }
         if (!Files.isDirectory(existing)) {
-            return Optional.of(
-                    "cannot save snapshots in " + directory + ": " + existing + " is a file");
+            return Optional.of("cannot save snapshots in " + directory + ": " + existing + " is a file");
         } else if (!Files.isWritable(existing)) {
-            return Optional.of(
-                    "cannot save snapshots in " + directory + ": " + existing + " is not writable");
+            return Optional.of("cannot save snapshots in " + directory + ": " + existing + " is not writable");
         }
         try {
             long freeBytes = Files.getFileStore(existing).getUsableSpace();
             return freeBytes >= size
                     ? Optional.empty()
-                    : Optional.of(
-                            "the snapshot needs "
-                                    + rounded(size)
-                                    + ", but "
-                                    + existing
-                                    + " has only "
-                                    + rounded(freeBytes)
-                                    + " free");
+                    : Optional.of("the snapshot needs "
+                            + rounded(size)
+                            + ", but "
+                            + existing
+                            + " has only "
+                            + rounded(freeBytes)
+                            + " free");
         } catch (IOException e) {
             return Optional.of("cannot determine the free space in " + existing + ": " + e);
         }

@@ -89,9 +89,7 @@ final class SnapshotDownload {
                             e instanceof NoSuchFileException
                                     ? "the directory cannot be created"
                                     : String.valueOf(e.getMessage()))
-                    .help(
-                            "check that the directory is writable and has free space: df -h "
-                                    + directory);
+                    .help("check that the directory is writable and has free space: df -h " + directory);
         }
     }
 
@@ -100,22 +98,18 @@ final class SnapshotDownload {
      * cluster at a time.
      */
     private static void deletePartialFiles(Path directory, String stem) throws IOException {
-        try (DirectoryStream<Path> parts =
-                Files.newDirectoryStream(directory, stem + "-*.db.part")) {
+        try (DirectoryStream<Path> parts = Files.newDirectoryStream(directory, stem + "-*.db.part")) {
             for (Path part : parts) {
                 Files.deleteIfExists(part);
             }
         }
     }
 
-    private void receive(EtcdClient rpc, Path part)
-            throws Failure, InterruptedException, IOException {
-        try (FileChannel channel =
-                FileChannel.open(
-                        part,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")))) {
+    private void receive(EtcdClient rpc, Path part) throws Failure, InterruptedException, IOException {
+        try (FileChannel channel = FileChannel.open(
+                part,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
             OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 18);
             try {
                 rpc.snapshot(out, args.timeout());

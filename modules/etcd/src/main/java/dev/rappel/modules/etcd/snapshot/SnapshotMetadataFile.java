@@ -24,12 +24,7 @@ record SnapshotMetadataFile(Path snapshot) {
         return snapshot.resolveSibling(snapshot.getFileName() + ".json");
     }
 
-    void write(
-            SnapshotFile taken,
-            MemberStatus status,
-            String clusterVersion,
-            long revision,
-            Instant now)
+    void write(SnapshotFile taken, MemberStatus status, String clusterVersion, long revision, Instant now)
             throws IOException {
         Map<String, Object> tree = new LinkedHashMap<>();
         String name = String.valueOf(snapshot.getFileName());
@@ -50,17 +45,14 @@ record SnapshotMetadataFile(Path snapshot) {
                         + " file; the restored cluster is a new one"
                         + status.downgrade()
                                 .filter(MemberStatus.Downgrade::enabled)
-                                .map(d ->
-                                        ", and its downgrade to "
-                                                + d.target()
-                                                + " is enabled, as it was here: etcdctl downgrade"
-                                                + " cancel")
+                                .map(d -> ", and its downgrade to "
+                                        + d.target()
+                                        + " is enabled, as it was here: etcdctl downgrade"
+                                        + " cancel")
                                 .orElse(""));
         Files.write(
                 file(),
-                new ObjectMapper()
-                        .enable(SerializationFeature.INDENT_OUTPUT)
-                        .writeValueAsBytes(tree));
+                new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(tree));
     }
 
     /** Returns the cluster version at the time of the snapshot; empty if unknown. */

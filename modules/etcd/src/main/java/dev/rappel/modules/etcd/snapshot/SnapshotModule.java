@@ -29,43 +29,29 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
      * @param trouble why it fails verification, if it does
      * @param noPlace why it cannot be saved in the directory; checked only before it is taken
      */
-    public record State(
-            Optional<Value.MapValue> taken, Optional<String> trouble, Optional<String> noPlace) {}
+    public record State(Optional<Value.MapValue> taken, Optional<String> trouble, Optional<String> noPlace) {}
 
-    public static final ModuleSpec<SnapshotArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.snapshot",
-                            SnapshotArguments.class,
-                            """
-                            Takes a snapshot from the member on the task's host, or from a voter if that member \
-                            is a learner, and saves it on the machine that runs rappel, readable only by the \
-                            current user. Its hash and pages are verified, and a JSON file next to it records \
-                            its origin and how to restore it. No snapshot is taken if the members' data differs.\
-                            """,
-                            """
-                            - name: Take a snapshot
-                              etcd.snapshot:
-                                folder: backups/prod
-                                keep: 5
-                              become: true
-                              run_once: true
-                              register: backup
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "path",
-                                    ValueType.Simple.TEXT,
-                                    "The path of the snapshot file."),
-                            new DeclaredOutput(
-                                    "sha256",
-                                    ValueType.Simple.TEXT,
-                                    "The SHA-256 of the database in the file."),
-                            new DeclaredOutput(
-                                    "size", ValueType.Simple.INT, "The file size in bytes."),
-                            new DeclaredOutput(
-                                    "revision",
-                                    ValueType.Simple.INT,
-                                    "The snapshot contains all writes up to this revision."));
+    public static final ModuleSpec<SnapshotArguments> SPEC = ModuleSpec.of(
+                    "etcd.snapshot", SnapshotArguments.class, """
+                    Takes a snapshot from the member on the task's host, or from a voter if that member \
+                    is a learner, and saves it on the machine that runs rappel, readable only by the \
+                    current user. Its hash and pages are verified, and a JSON file next to it records \
+                    its origin and how to restore it. No snapshot is taken if the members' data differs.\
+                    """, """
+                    - name: Take a snapshot
+                      etcd.snapshot:
+                        folder: backups/prod
+                        keep: 5
+                      become: true
+                      run_once: true
+                      register: backup
+                    """)
+            .results(
+                    new DeclaredOutput("path", ValueType.Simple.TEXT, "The path of the snapshot file."),
+                    new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the database in the file."),
+                    new DeclaredOutput("size", ValueType.Simple.INT, "The file size in bytes."),
+                    new DeclaredOutput(
+                            "revision", ValueType.Simple.INT, "The snapshot contains all writes up to this revision."));
 
     @Override
     public ModuleSpec<SnapshotArguments> spec() {
@@ -74,8 +60,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<SnapshotArguments> call) {
-        Optional<Value.MapValue> taken =
-                call.done().filter(d -> d.fields().get("path") instanceof Value.Text);
+        Optional<Value.MapValue> taken = call.done().filter(d -> d.fields().get("path") instanceof Value.Text);
         if (taken.isEmpty()) {
             return new ObservationMethod.Direct<>(host -> {
                 Optional<String> noPlace =
@@ -86,8 +71,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
         return new ObservationMethod.Direct<>(host -> {
             Path file = Path.of(text(taken.get(), "path"));
             try {
-                boolean same =
-                        SnapshotFile.verified(file).sha256().equals(text(taken.get(), "sha256"));
+                boolean same = SnapshotFile.verified(file).sha256().equals(text(taken.get(), "sha256"));
                 return new State(
                         taken,
                         same ? Optional.empty() : Optional.of("it has changed since it was taken"),
@@ -101,8 +85,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
     /**
      * Returns the database size, or 0 if the member does not respond, which other checks report.
      */
-    private static long size(HostAccess host, ModuleCall<SnapshotArguments> call)
-            throws InterruptedException {
+    private static long size(HostAccess host, ModuleCall<SnapshotArguments> call) throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
             return rpc.status().dbSize();
         } catch (Failure e) {
@@ -121,22 +104,18 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                     state.noPlace.get(),
                     "set the task's `folder` to another directory; with the bundled playbooks, use -e etcd_backups=…");
         } else if (state.trouble.isPresent()) {
-            return new Change.Blocked<>(
-                    "the snapshot is corrupt: " + state.trouble.get(), "take another one");
+            return new Change.Blocked<>("the snapshot is corrupt: " + state.trouble.get(), "take another one");
         } else if (state.taken.isPresent()) {
             return new Change.None<>();
         }
         return new Change.Some<>(
-                List.of(
-                        Act.quiet(
-                                Act.Kind.CREATE,
-                                call.args().folder() + "/",
-                                "a verified snapshot"
-                                        + (call.args().keep() > 0
-                                                ? ", keeping the newest "
-                                                        + call.args().keep()
-                                                        + " of this cluster and version"
-                                                : ""))),
+                List.of(Act.quiet(
+                        Act.Kind.CREATE,
+                        call.args().folder() + "/",
+                        "a verified snapshot"
+                                + (call.args().keep() > 0
+                                        ? ", keeping the newest " + call.args().keep() + " of this cluster and version"
+                                        : ""))),
                 state,
                 Set.of("path", "sha256", "size", "revision"));
     }
@@ -160,12 +139,11 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
 
     @Override
     public Value.MapValue result(State state, ModuleCall<SnapshotArguments> call) {
-        return state.taken.orElseGet(() ->
-                new ResultBuilder()
-                        .put("path", "")
-                        .put("sha256", "")
-                        .put("size", 0)
-                        .put("revision", 0)
-                        .fields());
+        return state.taken.orElseGet(() -> new ResultBuilder()
+                .put("path", "")
+                .put("sha256", "")
+                .put("size", 0)
+                .put("revision", 0)
+                .fields());
     }
 }

@@ -24,18 +24,17 @@ public final class SnapshotReader {
     private static final int MAGIC_LENGTH = 4;
 
     /** Decompression commands for recognized but unsupported formats, by magic number. */
-    private static final Map<String, String> DECOMPRESSORS =
-            Map.of(
-                    "28b52ffd",
-                    "zstd -d",
-                    "fd377a58",
-                    "xz -dk",
-                    "425a68",
-                    "bzip2 -dk",
-                    "504b0304",
-                    "unzip",
-                    "04224d18",
-                    "lz4 -d");
+    private static final Map<String, String> DECOMPRESSORS = Map.of(
+            "28b52ffd",
+            "zstd -d",
+            "fd377a58",
+            "xz -dk",
+            "425a68",
+            "bzip2 -dk",
+            "504b0304",
+            "unzip",
+            "04224d18",
+            "lz4 -d");
 
     private final Path directory;
     private final Map<FileContent.Local, SnapshotSummary> opened = new HashMap<>();
@@ -94,8 +93,7 @@ public final class SnapshotReader {
                 OutputStream out = Files.newOutputStream(copy)) {
             in.transferTo(out);
         } catch (IOException e) {
-            throw new IOException(
-                    "cannot decompress it into " + directory + ": " + e.getMessage(), e);
+            throw new IOException("cannot decompress it into " + directory + ": " + e.getMessage(), e);
         }
         return new FileContent.Local(copy, Sha256.of(copy), Files.size(copy));
     }
@@ -105,7 +103,8 @@ public final class SnapshotReader {
         try (DirectoryStream<Path> copies = Files.newDirectoryStream(directory)) {
             for (Path copy : copies) {
                 String pid = String.valueOf(copy.getFileName()).split("-", 2)[0];
-                if (pid.matches("[0-9]{1,9}") && ProcessHandle.of(Long.parseLong(pid)).isEmpty()) {
+                if (pid.matches("[0-9]{1,9}")
+                        && ProcessHandle.of(Long.parseLong(pid)).isEmpty()) {
                     Files.deleteIfExists(copy);
                 }
             }

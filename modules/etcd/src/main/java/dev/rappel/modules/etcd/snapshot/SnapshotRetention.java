@@ -16,10 +16,10 @@ final class SnapshotRetention {
      * Orders by revision, because the clock that names the files may have been set back. The name
      * breaks ties, as on an idle cluster.
      */
-    private static final Comparator<Path> NEWEST_FIRST =
-            Comparator.comparingLong((Path f) -> new SnapshotMetadataFile(f).revision())
-                    .thenComparing(Path::toString)
-                    .reversed();
+    private static final Comparator<Path> NEWEST_FIRST = Comparator.comparingLong(
+                    (Path f) -> new SnapshotMetadataFile(f).revision())
+            .thenComparing(Path::toString)
+            .reversed();
 
     private SnapshotRetention() {}
 
@@ -37,11 +37,10 @@ final class SnapshotRetention {
         String version = new SnapshotMetadataFile(taken).clusterVersion();
         List<Path> others;
         try (Stream<Path> found = Files.list(taken.resolveSibling(""))) {
-            others =
-                    found.filter(f -> !f.equals(taken))
-                            .filter(f -> isOf(f, stem, version))
-                            .sorted(NEWEST_FIRST)
-                            .toList();
+            others = found.filter(f -> !f.equals(taken))
+                    .filter(f -> isOf(f, stem, version))
+                    .sorted(NEWEST_FIRST)
+                    .toList();
         }
         for (Path old : others.subList(Math.min(keep - 1, others.size()), others.size())) {
             Files.deleteIfExists(old);

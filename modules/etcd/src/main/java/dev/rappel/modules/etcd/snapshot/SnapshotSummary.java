@@ -39,14 +39,12 @@ public record SnapshotSummary(
     static SnapshotSummary of(Path given, FileContent.Local content) throws Failure, IOException {
         SnapshotMetadataFile metadata = new SnapshotMetadataFile(given);
         if (!Files.exists(metadata.file())) {
-            metadata =
-                    new SnapshotMetadataFile(Path.of(given.toString().replaceFirst("\\.gz$", "")));
+            metadata = new SnapshotMetadataFile(Path.of(given.toString().replaceFirst("\\.gz$", "")));
         }
         // A snapshot that Rappel took always ends with a hash, so one without it is truncated.
-        SnapshotFile file =
-                metadata.sha256().isEmpty()
-                        ? SnapshotFile.verifiedOrDatabase(content.file())
-                        : SnapshotFile.verified(content.file());
+        SnapshotFile file = metadata.sha256().isEmpty()
+                ? SnapshotFile.verifiedOrDatabase(content.file())
+                : SnapshotFile.verified(content.file());
         BackendSummary backend = file.backend();
         boolean describesIt = metadata.sha256().equals(file.sha256());
         return new SnapshotSummary(

@@ -10,16 +10,17 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.compaction}. */
 public record CompactionArguments(
-        @Doc(
-                        "How many revisions to keep before the latest one. A watcher that is further behind must resynchronize.")
-                @DefaultValue("0")
-                @ExampleValue("10000")
-                long keep,
+        @Doc("How many revisions to keep before the latest one. A watcher that is further behind must resynchronize.")
+        @DefaultValue("0")
+        @ExampleValue("10000")
+        long keep,
+
         @Doc("The timeout for the compaction, which takes about a second per 50,000 revisions.")
-                @DefaultFromVariable(DefragArguments.TIMEOUT)
-                @DefaultValue("10m")
-                @ExampleValue("30m")
-                Duration timeout,
+        @DefaultFromVariable(DefragArguments.TIMEOUT)
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration timeout,
+
         @FlattenedRecord MemberAccess access) {
     public CompactionArguments {
         if (keep < 0) {

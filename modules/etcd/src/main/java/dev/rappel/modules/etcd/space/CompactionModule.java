@@ -31,26 +31,20 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
      */
     public record State(long revision, boolean done) {}
 
-    public static final ModuleSpec<CompactionArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.compaction",
-                            CompactionArguments.class,
-                            """
-                            Compacts the history on all members, keeping only the latest \
-                            revisions. The freed space stays in the database file until \
-                            `etcd.defrag` releases it. Reports how much of the data was history \
-                            and how much is current keys.\
-                            """,
-                            """
-                            - name: Compact the history
-                              etcd.compaction:
-                                keep: 10000
-                              become: true
-                              run_once: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "revision", ValueType.Simple.INT, "The latest revision."));
+    public static final ModuleSpec<CompactionArguments> SPEC = ModuleSpec.of(
+                    "etcd.compaction", CompactionArguments.class, """
+                    Compacts the history on all members, keeping only the latest \
+                    revisions. The freed space stays in the database file until \
+                    `etcd.defrag` releases it. Reports how much of the data was history \
+                    and how much is current keys.\
+                    """, """
+                    - name: Compact the history
+                      etcd.compaction:
+                        keep: 10000
+                      become: true
+                      run_once: true
+                    """)
+            .results(new DeclaredOutput("revision", ValueType.Simple.INT, "The latest revision."));
 
     @Override
     public ModuleSpec<CompactionArguments> spec() {
@@ -82,16 +76,13 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
         return state.done || call.done().isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(
-                        List.of(
-                                Act.quiet(
-                                        Act.Kind.CHANGE,
-                                        "history",
-                                        call.args().keep() == 0
-                                                ? "compact, keeping only the latest revision"
-                                                : "compact, keeping the latest "
-                                                        + QuantityText.count(
-                                                                call.args().keep() + 1,
-                                                                "revision"))),
+                        List.of(Act.quiet(
+                                Act.Kind.CHANGE,
+                                "history",
+                                call.args().keep() == 0
+                                        ? "compact, keeping only the latest revision"
+                                        : "compact, keeping the latest "
+                                                + QuantityText.count(call.args().keep() + 1, "revision"))),
                         new State(state.revision, true),
                         Set.of("revision"));
     }
@@ -108,20 +99,18 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                 throw TimeLimitHelp.of(failure, call.args().timeout(), DefragArguments.TIMEOUT);
             }
             long after = rpc.status().dbInUse();
-            host.reportProgress(
-                    "%s of %s in use were old revisions; %s hold %s"
-                            .formatted(
-                                    QuantityText.size(Math.max(0, before - after)),
-                                    QuantityText.size(before),
-                                    QuantityText.size(after),
-                                    QuantityText.count(rpc.countKeys(), "key")));
+            host.reportProgress("%s of %s in use were old revisions; %s hold %s"
+                    .formatted(
+                            QuantityText.size(Math.max(0, before - after)),
+                            QuantityText.size(before),
+                            QuantityText.size(after),
+                            QuantityText.count(rpc.countKeys(), "key")));
             return ModuleCall.nothing();
         }
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<CompactionArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<CompactionArguments> call, Change.Some<State> change) {
         return new Undo.Impossible("compacted revisions cannot be restored");
     }
 

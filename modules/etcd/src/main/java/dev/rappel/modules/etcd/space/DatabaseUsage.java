@@ -33,8 +33,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
                 .toList();
     }
 
-    static Optional<DatabaseUsage> query(HostAccess host, MemberAccessByHost connections)
-            throws InterruptedException {
+    static Optional<DatabaseUsage> query(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             return of(host.name(), rpc.status(), rpc.metrics());
         } catch (Failure unavailable) {
@@ -47,15 +46,13 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         long quota = gauge(metrics, "etcd_server_quota_backend_bytes");
         long compacted = Math.max(1, gauge(metrics, "etcd_debugging_mvcc_compact_revision"));
         return quota > 0
-                ? Optional.of(
-                        new DatabaseUsage(
-                                host, status, quota, Math.max(0, status.revision() - compacted)))
+                ? Optional.of(new DatabaseUsage(host, status, quota, Math.max(0, status.revision() - compacted)))
                 : Optional.empty();
     }
 
     private static long gauge(String metrics, String name) {
-        Matcher sample =
-                Pattern.compile("(?m)^" + name + " (\\d+(\\.\\d+)?(e\\+\\d+)?)$").matcher(metrics);
+        Matcher sample = Pattern.compile("(?m)^" + name + " (\\d+(\\.\\d+)?(e\\+\\d+)?)$")
+                .matcher(metrics);
         return sample.find() ? (long) Double.parseDouble(sample.group(1)) : 0;
     }
 

@@ -12,23 +12,25 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.defrag}. */
 public record DefragArguments(
-        @Doc(
-                        "The minimum unused space that makes defragmenting worthwhile. Ignored during a NOSPACE alarm, and for a file that has reached 70% of its quota and is at least a quarter unused.")
-                @DefaultFromVariable("etcd_defrag_gain")
-                @DefaultValue("100MB")
-                @ExampleValue("1GB")
-                DataSize gain,
-        @Doc(
-                        "Whether to defragment regardless of the unused space. Useful when a compaction runs earlier in the same plan.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean always,
-        @Doc(
-                        "The timeout for defragmenting, which takes a few seconds per gigabyte, longer on a slow disk.")
-                @DefaultFromVariable(TIMEOUT)
-                @DefaultValue("10m")
-                @ExampleValue("30m")
-                Duration timeout,
+        @Doc("The minimum unused space that makes defragmenting worthwhile. Ignored during a NOSPACE alarm, and for"
+                + " a file that has reached 70% of its quota and is at least a quarter unused.")
+        @DefaultFromVariable("etcd_defrag_gain")
+        @DefaultValue("100MB")
+        @ExampleValue("1GB")
+        DataSize gain,
+
+        @Doc("Whether to defragment regardless of the unused space. Useful when a compaction runs earlier in the"
+                + " same plan.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean always,
+
+        @Doc("The timeout for defragmenting, which takes a few seconds per gigabyte, longer on a slow disk.")
+        @DefaultFromVariable(TIMEOUT)
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration timeout,
+
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
     /** The variable that sets the timeout for both compaction and defragmentation. */

@@ -45,32 +45,21 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
      */
     public record State(long size, long unused, boolean due, OptionalLong free) {}
 
-    public static final ModuleSpec<DefragArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.defrag",
-                            DefragArguments.class,
-                            """
-                            Defragments the member's database if enough of it is unused, \
-                            returning the space to the file system. The member serves no \
-                            requests meanwhile, so the quorum is checked first and a leader \
-                            transfers leadership. Deleted keys and old revisions count as unused \
-                            only after the history is compacted: see `etcd.compaction`.\
-                            """,
-                            """
-                            - name: Defragment the database
-                              etcd.defrag:
-                                gain: 500MB
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "size",
-                                    ValueType.Simple.INT,
-                                    "The size of the database file in bytes."),
-                            new DeclaredOutput(
-                                    "unused",
-                                    ValueType.Simple.INT,
-                                    "The unused bytes in the database file."));
+    public static final ModuleSpec<DefragArguments> SPEC = ModuleSpec.of("etcd.defrag", DefragArguments.class, """
+        Defragments the member's database if enough of it is unused, \
+        returning the space to the file system. The member serves no \
+        requests meanwhile, so the quorum is checked first and a leader \
+        transfers leadership. Deleted keys and old revisions count as unused \
+        only after the history is compacted: see `etcd.compaction`.\
+        """, """
+        - name: Defragment the database
+          etcd.defrag:
+            gain: 500MB
+          become: true
+        """)
+            .results(
+                    new DeclaredOutput("size", ValueType.Simple.INT, "The size of the database file in bytes."),
+                    new DeclaredOutput("unused", ValueType.Simple.INT, "The unused bytes in the database file."));
 
     /**
      * Before 3.5.37 etcd does not sync the rename that replaces the old file
@@ -105,31 +94,23 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                 MemberStatus status = rpc.status();
                 long unused = Math.max(0, status.dbSize() - status.dbInUse());
                 // A learner rejects both alarm and defragment requests.
-                boolean due =
-                        !status.learner()
-                                && (call.args().always()
-                                        || unused >= call.args().gain().bytes()
-                                        || rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace)
-                                        || DatabaseUsage.query(host, connections)
-                                                .filter(DatabaseUsage::isFragmented)
-                                                .isPresent());
-                return new State(
-                        status.dbSize(),
-                        unused,
-                        due,
-                        due ? free(host, connections) : OptionalLong.empty());
+                boolean due = !status.learner()
+                        && (call.args().always()
+                                || unused >= call.args().gain().bytes()
+                                || rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace)
+                                || DatabaseUsage.query(host, connections)
+                                        .filter(DatabaseUsage::isFragmented)
+                                        .isPresent());
+                return new State(status.dbSize(), unused, due, due ? free(host, connections) : OptionalLong.empty());
             }
         });
     }
 
-    private static OptionalLong free(HostAccess host, MemberAccessByHost connections)
-            throws InterruptedException {
+    private static OptionalLong free(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
         try {
             String dataDir = MemberConnector.dataDir(host, connections);
             String output = host.run(ScriptFactory.reading(FREE, dataDir)).out().strip();
-            return output.matches("[0-9]+")
-                    ? OptionalLong.of(Long.parseLong(output) * KIB)
-                    : OptionalLong.empty();
+            return output.matches("[0-9]+") ? OptionalLong.of(Long.parseLong(output) * KIB) : OptionalLong.empty();
         } catch (Failure unknown) {
             return OptionalLong.empty();
         }
@@ -146,33 +127,20 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
         if (state.free.orElse(needed) < needed) {
             return new Change.Blocked<>(
                     "defragmenting writes a second copy of the database: it needs %s on the member's disk, but only %s is free"
-                            .formatted(
-                                    QuantityText.size(needed),
-                                    QuantityText.size(state.free.orElseThrow())),
+                            .formatted(QuantityText.size(needed), QuantityText.size(state.free.orElseThrow())),
                     "free up disk space, or compact the history first",
                     Change.Lifted.BY_ACTS);
         }
-        Act act =
-                new Act(
-                                Act.Kind.INTERRUPT,
-                                "database",
-                                "defragment",
-                                Optional.empty(),
-                                true,
-                                List.of())
-                        .declaring(
-                                List.of(
-                                        new Disruption(
-                                                new Disruption.Unit(call.args().access().unit()),
-                                                Disruption.Extent.TEMPORARY)));
+        Act act = new Act(Act.Kind.INTERRUPT, "database", "defragment", Optional.empty(), true, List.of())
+                .declaring(List.of(
+                        new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
         return new Change.Some<>(List.of(act), state, Set.of("size", "unused"));
     }
 
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<DefragArguments> call, Act act)
             throws Failure, InterruptedException {
-        return RestartGuard.forInterruption()
-                .ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
+        return RestartGuard.forInterruption().ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
     }
 
     @Override
@@ -198,11 +166,10 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                     host,
                     "the defragmented database is in use, but may not survive a power failure yet",
                     List.of(sync));
-            host.reportProgress(
-                    "%s → %s"
-                            .formatted(
-                                    QuantityText.size(before),
-                                    QuantityText.size(rpc.status().dbSize())));
+            host.reportProgress("%s → %s"
+                    .formatted(
+                            QuantityText.size(before),
+                            QuantityText.size(rpc.status().dbSize())));
         }
         return ModuleCall.nothing();
     }
@@ -215,7 +182,10 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
 
     @Override
     public Value.MapValue result(State state, ModuleCall<DefragArguments> call) {
-        return new ResultBuilder().put("size", state.size).put("unused", state.unused).fields();
+        return new ResultBuilder()
+                .put("size", state.size)
+                .put("unused", state.unused)
+                .fields();
     }
 
     @Override

@@ -24,32 +24,27 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
         }
     }
 
-    public static final ModuleSpec<QuotaArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.quota",
-                            QuotaArguments.class,
-                            """
-                            Reports the members whose database file has reached 70% of its \
-                            quota, and how to free space. One member at its quota stops writes \
-                            for the whole cluster. This task changes nothing and never blocks \
-                            the run.\
-                            """,
-                            """
-                            - name: Compare the databases with their quota
-                              etcd.quota:
-                              become: true
-                              run_once: true
-                              register: quota
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "voters",
-                                    ValueType.Simple.TEXT,
-                                    "A warning about the fullest voting member; empty if none is close to its quota."),
-                            new DeclaredOutput(
-                                    "learners",
-                                    ValueType.Simple.TEXT,
-                                    "Warnings about learners that are close to their quota. Learners cannot be defragmented."));
+    public static final ModuleSpec<QuotaArguments> SPEC = ModuleSpec.of("etcd.quota", QuotaArguments.class, """
+        Reports the members whose database file has reached 70% of its \
+        quota, and how to free space. One member at its quota stops writes \
+        for the whole cluster. This task changes nothing and never blocks \
+        the run.\
+        """, """
+        - name: Compare the databases with their quota
+          etcd.quota:
+          become: true
+          run_once: true
+          register: quota
+        """)
+            .results(
+                    new DeclaredOutput(
+                            "voters",
+                            ValueType.Simple.TEXT,
+                            "A warning about the fullest voting member; empty if none is close to its quota."),
+                    new DeclaredOutput(
+                            "learners",
+                            ValueType.Simple.TEXT,
+                            "Warnings about learners that are close to their quota. Learners cannot be defragmented."));
 
     @Override
     public ModuleSpec<QuotaArguments> spec() {
@@ -59,12 +54,9 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
     @Override
     public ObservationMethod<State> observe(ModuleCall<QuotaArguments> call) {
         return new ObservationMethod.Direct<>(host ->
-                new State(
-                        DatabaseUsage.ofCluster(
-                                        host, MemberAccessByHost.of(call, QuotaArguments::access))
-                                .stream()
-                                .filter(DatabaseUsage::isNearQuota)
-                                .toList()));
+                new State(DatabaseUsage.ofCluster(host, MemberAccessByHost.of(call, QuotaArguments::access)).stream()
+                        .filter(DatabaseUsage::isNearQuota)
+                        .toList()));
     }
 
     @Override
@@ -94,14 +86,12 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
     static String warning(DatabaseUsage usage) {
         String remedy;
         if (usage.isFragmented()) {
-            remedy =
-                    QuantityText.size(usage.unused())
-                            + " of it is unused: etcd-defrag.yml frees that";
+            remedy = QuantityText.size(usage.unused()) + " of it is unused: etcd-defrag.yml frees that";
         } else if (usage.uncompacted() > 0) {
-            remedy =
-                    "it holds the history of "
-                            + QuantityText.count(usage.uncompacted(), "revision")
-                            + ": etcd-defrag.yml with -e etcd_compact=true discards that, and auto-compaction-retention limits it; if keys take the space, raise quota-backend-bytes";
+            remedy = "it holds the history of "
+                    + QuantityText.count(usage.uncompacted(), "revision")
+                    + ": etcd-defrag.yml with -e etcd_compact=true discards that, and auto-compaction-retention limits"
+                    + " it; if keys take the space, raise quota-backend-bytes";
         } else {
             remedy = "its history is compacted: delete keys or raise quota-backend-bytes";
         }

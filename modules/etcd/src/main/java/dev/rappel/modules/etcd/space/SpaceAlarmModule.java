@@ -30,23 +30,19 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
     }
 
     public static final ModuleSpec<SpaceAlarmArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.space_alarm",
-                    SpaceAlarmArguments.class,
-                    """
-                    Disarms the NOSPACE alarm, so that the cluster accepts writes again. etcd \
-                    raises it when the database reaches its quota and never clears it. Free \
-                    space first with `etcd.compaction` and `etcd.defrag`, or raise \
-                    `quota-backend-bytes`; otherwise the alarm returns immediately and the task \
-                    fails. It also fails while a learner's file is at its quota, because a \
-                    learner cannot be defragmented.\
-                    """,
-                    """
-                    - name: Disarm the NOSPACE alarm
-                      etcd.space_alarm:
-                      become: true
-                      run_once: true
-                    """);
+            ModuleSpec.of("etcd.space_alarm", SpaceAlarmArguments.class, """
+                Disarms the NOSPACE alarm, so that the cluster accepts writes again. etcd \
+                raises it when the database reaches its quota and never clears it. Free \
+                space first with `etcd.compaction` and `etcd.defrag`, or raise \
+                `quota-backend-bytes`; otherwise the alarm returns immediately and the task \
+                fails. It also fails while a learner's file is at its quota, because a \
+                learner cannot be defragmented.\
+                """, """
+                - name: Disarm the NOSPACE alarm
+                  etcd.space_alarm:
+                  become: true
+                  run_once: true
+                """);
 
     @Override
     public ModuleSpec<SpaceAlarmArguments> spec() {
@@ -61,7 +57,8 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
     public ObservationMethod<State> observe(ModuleCall<SpaceAlarmArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
-                return new State(rpc.alarms().stream().filter(MemberAlarm::isNoSpace).toList());
+                return new State(
+                        rpc.alarms().stream().filter(MemberAlarm::isNoSpace).toList());
             }
         });
     }
@@ -86,31 +83,20 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
                 }
             }
             // A learner applies writes on its own, so its alarm may come after the check below.
-            List<DatabaseUsage> learners =
-                    DatabaseUsage.ofCluster(host, connections(call)).stream()
-                            .filter(usage -> usage.status().learner() && usage.isFull())
-                            .toList();
+            List<DatabaseUsage> learners = DatabaseUsage.ofCluster(host, connections(call)).stream()
+                    .filter(usage -> usage.status().learner() && usage.isFull())
+                    .toList();
             if (!learners.isEmpty()) {
                 throw Failure.of(
-                                Failure.Kind.FAILED,
-                                "the NOSPACE alarm is disarmed, but a learner will raise it again")
-                        .why(
-                                learners.stream()
-                                        .map(DatabaseUsage::describe)
-                                        .collect(Collectors.joining("; ")))
-                        .help(
-                                learners.stream()
-                                        .map(DatabaseUsage::learnerRemedy)
-                                        .collect(Collectors.joining("\n")));
+                                Failure.Kind.FAILED, "the NOSPACE alarm is disarmed, but a learner will raise it again")
+                        .why(learners.stream().map(DatabaseUsage::describe).collect(Collectors.joining("; ")))
+                        .help(learners.stream()
+                                .map(DatabaseUsage::learnerRemedy)
+                                .collect(Collectors.joining("\n")));
             }
             if (isFull(rpc)) {
-                throw Failure.of(
-                                Failure.Kind.FAILED,
-                                "the NOSPACE alarm was raised again immediately")
-                        .why(
-                                "the database is "
-                                        + QuantityText.size(rpc.status().dbSize())
-                                        + ", which is at the quota")
+                throw Failure.of(Failure.Kind.FAILED, "the NOSPACE alarm was raised again immediately")
+                        .why("the database is " + QuantityText.size(rpc.status().dbSize()) + ", which is at the quota")
                         .help("delete unneeded keys, or raise quota-backend-bytes");
             }
         }
@@ -134,8 +120,7 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<SpaceAlarmArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<SpaceAlarmArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
     }
 

@@ -31,17 +31,15 @@ final class BottleneckText {
             } else if (metrics.commit() > FAST_COMMIT) {
                 disks.add(disk(member, "database", metrics.commit()));
             } else if (metrics.lateHeartbeats() > 0) {
-                busy.add(
-                        "%s is busy: it sends %d heartbeats an hour late"
-                                .formatted(member.host(), metrics.lateHeartbeats()));
+                busy.add("%s is busy: it sends %d heartbeats an hour late"
+                        .formatted(member.host(), metrics.lateHeartbeats()));
             }
         }
         double roundTrip = state.roundTrip();
         double answer = state.slowest(MemberMetrics::roundTrip);
         if (disks.isEmpty() && answer > SLOW_NETWORK && roundTrip < answer / 2) {
             busy.add(
-                    "members are busy: they answer after %s, packets take %s"
-                            .formatted(text(answer), text(roundTrip)));
+                    "members are busy: they answer after %s, packets take %s".formatted(text(answer), text(roundTrip)));
         }
         List<String> lines = new ArrayList<>(disks);
         lines.addAll(busy);

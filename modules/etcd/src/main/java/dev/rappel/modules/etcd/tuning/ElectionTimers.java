@@ -20,9 +20,7 @@ record ElectionTimers(long heartbeat, long election) {
      * coarse so that two measurements of one network yield the same value.
      */
     private static final List<Long> HEARTBEATS =
-            List.of(
-                    100L, 150L, 200L, 300L, 400L, 500L, 750L, 1000L, 1500L, 2000L, 3000L, 4000L,
-                    5000L, 7500L, 10_000L);
+            List.of(100L, 150L, 200L, 300L, 400L, 500L, 750L, 1000L, 1500L, 2000L, 3000L, 4000L, 5000L, 7500L, 10_000L);
 
     /** Whether etcd accepts these values (server/embed/config.go, Validate). */
     boolean valid() {
@@ -43,10 +41,7 @@ record ElectionTimers(long heartbeat, long election) {
     /** Returns the recommended timers for a round-trip time. */
     static ElectionTimers of(double roundTrip) {
         long heartbeat =
-                HEARTBEATS.stream()
-                        .filter(h -> h >= roundTrip)
-                        .findFirst()
-                        .orElseGet(HEARTBEATS::getLast);
+                HEARTBEATS.stream().filter(h -> h >= roundTrip).findFirst().orElseGet(HEARTBEATS::getLast);
         return new ElectionTimers(heartbeat, Math.min(MAX_ELECTION_TIMEOUT, heartbeat * 10));
     }
 
@@ -59,8 +54,7 @@ record ElectionTimers(long heartbeat, long election) {
         int at = HEARTBEATS.indexOf(upperBound);
         return at == 0
                 ? "round trips between members take less than %d ms".formatted(upperBound)
-                : "round trips between members take %d to %d ms"
-                        .formatted(HEARTBEATS.get(at - 1), upperBound);
+                : "round trips between members take %d to %d ms".formatted(HEARTBEATS.get(at - 1), upperBound);
     }
 
     /**

@@ -11,22 +11,25 @@ import java.util.List;
 
 /** Arguments of {@code etcd.measure}. */
 public record MeasureArguments(
-        @Doc(
-                        "How long to measure; `0s` uses each member's metrics since its start. Round trips are sampled every 30 seconds, so allow ten minutes for them. The plan and the run each measure separately.")
-                @DefaultFromVariable("etcd_measure_for")
-                @DefaultValue("0s")
-                @ExampleValue("10m")
-                Duration time,
+        @Doc("How long to measure; `0s` uses each member's metrics since its start. Round trips are sampled every"
+                + " 30 seconds, so allow ten minutes for them. The plan and the run each measure separately.")
+        @DefaultFromVariable("etcd_measure_for")
+        @DefaultValue("0s")
+        @ExampleValue("10m")
+        Duration time,
+
         @Doc("The desired heartbeat interval, in milliseconds; 0 derives it from the network.")
-                @DefaultFromVariable("etcd_heartbeat")
-                @DefaultValue("0")
-                @ExampleValue("500")
-                long heartbeat,
+        @DefaultFromVariable("etcd_heartbeat")
+        @DefaultValue("0")
+        @ExampleValue("500")
+        long heartbeat,
+
         @Doc("The desired election timeout, in milliseconds; 0 means ten heartbeats.")
-                @DefaultFromVariable("etcd_election")
-                @DefaultValue("0")
-                @ExampleValue("5000")
-                long election,
+        @DefaultFromVariable("etcd_election")
+        @DefaultValue("0")
+        @ExampleValue("5000")
+        long election,
+
         @FlattenedRecord MemberAccess access) {
     public MeasureArguments {
         if (heartbeat < 0 || election < 0 || (election > 0 && heartbeat == 0)) {
@@ -34,8 +37,7 @@ public record MeasureArguments(
                     "`heartbeat` and `election` are milliseconds; `election` needs `heartbeat`");
         }
         if (heartbeat > 0 && !wanted(heartbeat, election).valid()) {
-            throw new IllegalArgumentException(
-                    "`election` must be at least 5 heartbeats and at most 50000");
+            throw new IllegalArgumentException("`election` must be at least 5 heartbeats and at most 50000");
         }
     }
 
@@ -49,8 +51,6 @@ public record MeasureArguments(
             return wanted(heartbeat, election);
         }
         boolean same = now.stream().distinct().count() == 1;
-        return same && now.getFirst().suit(roundTrip)
-                ? now.getFirst()
-                : ElectionTimers.of(roundTrip);
+        return same && now.getFirst().suit(roundTrip) ? now.getFirst() : ElectionTimers.of(roundTrip);
     }
 }

@@ -46,7 +46,11 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
         }
 
         double slowest(ToDoubleFunction<MemberMetrics> number) {
-            return members.stream().map(Measured::metrics).mapToDouble(number).max().orElse(0);
+            return members.stream()
+                    .map(Measured::metrics)
+                    .mapToDouble(number)
+                    .max()
+                    .orElse(0);
         }
 
         double roundTrip() {
@@ -66,40 +70,29 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
         return new DeclaredOutput(name, ValueType.Simple.INT, doc + " In milliseconds.");
     }
 
-    public static final ModuleSpec<MeasureArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.measure",
-                            MeasureArguments.class,
-                            """
-                            Measures peer round trips and disk latency from the members' metrics, and reports \
-                            which is slow. If members have run for less than five minutes, their hosts ping each \
-                            other instead. Also recommends timers for the network, with intermediate values if a \
-                            running cluster needs two passes to reach them. Timers that already suit the network \
-                            are kept. Changes nothing.\
-                            """,
-                            """
-                            - etcd.measure:
-                              become: true
-                              run_once: true
-                              register: measured
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "verdict",
-                                    ValueType.Simple.TEXT,
-                                    "The bottlenecks, one per line."),
-                            new DeclaredOutput(
-                                    "why",
-                                    ValueType.Simple.TEXT,
-                                    "The reason for choosing these timers."),
-                            milliseconds("round_trip", "The mean round trip of the slowest pair."),
-                            milliseconds("fsync", "The 99th percentile of WAL fsync latency."),
-                            milliseconds(
-                                    "commit", "The 99th percentile of backend commit latency."),
-                            integer("heartbeat", "The recommended heartbeat interval."),
-                            integer("election", "The recommended election timeout."),
-                            integer("first_heartbeat", "The heartbeat interval of the first pass."),
-                            integer("first_election", "The election timeout of the first pass."));
+    public static final ModuleSpec<MeasureArguments> SPEC = ModuleSpec.of(
+                    "etcd.measure", MeasureArguments.class, """
+                    Measures peer round trips and disk latency from the members' metrics, and reports \
+                    which is slow. If members have run for less than five minutes, their hosts ping each \
+                    other instead. Also recommends timers for the network, with intermediate values if a \
+                    running cluster needs two passes to reach them. Timers that already suit the network \
+                    are kept. Changes nothing.\
+                    """, """
+                    - etcd.measure:
+                      become: true
+                      run_once: true
+                      register: measured
+                    """)
+            .results(
+                    new DeclaredOutput("verdict", ValueType.Simple.TEXT, "The bottlenecks, one per line."),
+                    new DeclaredOutput("why", ValueType.Simple.TEXT, "The reason for choosing these timers."),
+                    milliseconds("round_trip", "The mean round trip of the slowest pair."),
+                    milliseconds("fsync", "The 99th percentile of WAL fsync latency."),
+                    milliseconds("commit", "The 99th percentile of backend commit latency."),
+                    integer("heartbeat", "The recommended heartbeat interval."),
+                    integer("election", "The recommended election timeout."),
+                    integer("first_heartbeat", "The heartbeat interval of the first pass."),
+                    integer("first_election", "The election timeout of the first pass."));
 
     private final MemberDiscovery discovery;
 
@@ -124,8 +117,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
             if (!call.args().time().isZero()) {
                 host.reportProgress("measuring for " + call.args().time().toSeconds() + " s");
                 host.pause(call.args().time());
-                List<MemberMetrics> later =
-                        new ArrayList<>(Parallel.all(all, h -> metrics(h, connections)));
+                List<MemberMetrics> later = new ArrayList<>(Parallel.all(all, h -> metrics(h, connections)));
                 for (int i = 0; i < all.size(); i++) {
                     later.set(i, later.get(i).since(counted.get(i)));
                 }
@@ -133,22 +125,16 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
             }
             // Fast responses prove that the network is fast; slow ones may be due to a busy member.
             boolean known =
-                    counted.stream()
-                            .allMatch(m ->
-                                    m.knowsRoundTrips()
-                                            && m.roundTrip() <= BottleneckText.SLOW_NETWORK);
+                    counted.stream().allMatch(m -> m.knowsRoundTrips() && m.roundTrip() <= BottleneckText.SLOW_NETWORK);
             List<Double> pings = known ? List.of() : Parallel.all(all, h -> ping(h, connections));
             List<ElectionTimers> timers = Parallel.all(all, h -> timers(h, connections));
             List<Measured> members = new ArrayList<>();
             for (int i = 0; i < all.size(); i++) {
-                members.add(
-                        new Measured(
-                                all.get(i).name(),
-                                counted.get(i),
-                                known
-                                        ? counted.get(i).roundTrip()
-                                        : counted.get(i).network(pings.get(i)),
-                                timers.get(i)));
+                members.add(new Measured(
+                        all.get(i).name(),
+                        counted.get(i),
+                        known ? counted.get(i).roundTrip() : counted.get(i).network(pings.get(i)),
+                        timers.get(i)));
             }
             return new State(members);
         });
@@ -158,8 +144,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
      * Pings all members and returns the slowest round trip. Including the host itself is harmless,
      * as it is the fastest.
      */
-    private static double ping(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    private static double ping(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         List<String> peers = new ArrayList<>();
         try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
             for (ListedMember member : rpc.members()) {
@@ -167,20 +152,15 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                 peers.addAll(List.of(url.host(), String.valueOf(url.port())));
             }
         }
-        ScriptResult reply =
-                host.run(
-                        ScriptFactory.reading(
-                                ScriptFactory.text(MeasureModule.class, "ping.sh"),
-                                peers.toArray(String[]::new)));
+        ScriptResult reply = host.run(ScriptFactory.reading(
+                ScriptFactory.text(MeasureModule.class, "ping.sh"), peers.toArray(String[]::new)));
         return reply.out()
                 .lines()
                 .mapToDouble(Double::parseDouble)
                 .max()
-                .orElseThrow(() ->
-                        Failure.of(Failure.Kind.FAILED, "cannot measure the round trip to any peer")
-                                .why(
-                                        "the peers answer neither pings nor connections to the peer port")
-                                .help("try again once the members have run for a few minutes"));
+                .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "cannot measure the round trip to any peer")
+                        .why("the peers answer neither pings nor connections to the peer port")
+                        .help("try again once the members have run for a few minutes"));
     }
 
     private static MemberMetrics metrics(HostAccess host, MemberAccessByHost connections)
@@ -194,8 +174,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
             throws Failure, InterruptedException {
         String unit = connections.of(host).unit();
         DiscoveredMember member = discovery.on(host, unit);
-        Optional<MemberConfig> config =
-                member.installed().map(MinorVersion::of).map(member::config);
+        Optional<MemberConfig> config = member.installed().map(MinorVersion::of).map(member::config);
         return new ElectionTimers(
                 number(config, "heartbeat-interval", ElectionTimers.DEFAULTS.heartbeat()),
                 number(config, "election-timeout", ElectionTimers.DEFAULTS.election()));
@@ -220,11 +199,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
         List<ElectionTimers> passes = wanted.from(state.timers());
         return new ResultBuilder()
                 .put("verdict", BottleneckText.of(state))
-                .put(
-                        "why",
-                        call.args().heartbeat() > 0
-                                ? "as requested"
-                                : ElectionTimers.describeRoundTrip(roundTrip))
+                .put("why", call.args().heartbeat() > 0 ? "as requested" : ElectionTimers.describeRoundTrip(roundTrip))
                 .put("round_trip", decimal(roundTrip))
                 .put("fsync", decimal(state.slowest(MemberMetrics::fsync)))
                 .put("commit", decimal(state.slowest(MemberMetrics::commit)))

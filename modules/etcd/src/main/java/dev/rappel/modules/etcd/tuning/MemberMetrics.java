@@ -43,16 +43,14 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
      */
     static MemberMetrics parse(String text, double now) {
         Map<String, Double> samples = new HashMap<>();
-        text.lines()
-                .filter(line -> !line.startsWith("#") && line.contains(" "))
-                .forEach(line -> {
-                    int at = line.lastIndexOf(' ');
-                    try {
-                        samples.put(line.substring(0, at), Double.valueOf(line.substring(at + 1)));
-                    } catch (NumberFormatException noNumber) {
-                        // An unrelated sample with a trailing timestamp.
-                    }
-                });
+        text.lines().filter(line -> !line.startsWith("#") && line.contains(" ")).forEach(line -> {
+            int at = line.lastIndexOf(' ');
+            try {
+                samples.put(line.substring(0, at), Double.valueOf(line.substring(at + 1)));
+            } catch (NumberFormatException noNumber) {
+                // An unrelated sample with a trailing timestamp.
+            }
+        });
         return new MemberMetrics(samples, now - samples.getOrDefault(STARTED, now));
     }
 
@@ -62,14 +60,12 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
      */
     MemberMetrics since(MemberMetrics earlier) {
         boolean restarted =
-                earlier.samples.getOrDefault(FSYNC + "_count", 0.0)
-                        > samples.getOrDefault(FSYNC + "_count", 0.0);
+                earlier.samples.getOrDefault(FSYNC + "_count", 0.0) > samples.getOrDefault(FSYNC + "_count", 0.0);
         if (restarted) {
             return this;
         }
         Map<String, Double> difference = new HashMap<>();
-        samples.forEach((name, value) ->
-                difference.put(name, value - earlier.samples.getOrDefault(name, 0.0)));
+        samples.forEach((name, value) -> difference.put(name, value - earlier.samples.getOrDefault(name, 0.0)));
         return new MemberMetrics(difference, seconds - earlier.seconds);
     }
 
@@ -121,9 +117,7 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
      */
     long lateHeartbeats() {
         double late = samples.getOrDefault(HEARTBEATS, 0.0);
-        return late < STARTUP_LATE_HEARTBEATS
-                ? 0
-                : Math.round(late * HOUR / Math.max(HOUR, seconds));
+        return late < STARTUP_LATE_HEARTBEATS ? 0 : Math.round(late * HOUR / Math.max(HOUR, seconds));
     }
 
     /** The upper bound of the bucket that the 99th percentile is in. */
@@ -133,9 +127,7 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
             Matcher bound = BOUND.matcher(name);
             if (name.startsWith(histogram + "_bucket") && bound.find()) {
                 String le = bound.group(1);
-                buckets.put(
-                        le.equals("+Inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(le),
-                        count);
+                buckets.put(le.equals("+Inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(le), count);
             }
         });
         double all = buckets.isEmpty() ? 0 : buckets.lastEntry().getValue();

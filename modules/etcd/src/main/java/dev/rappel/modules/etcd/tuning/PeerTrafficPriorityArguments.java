@@ -8,11 +8,11 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 
 /** Arguments of {@code etcd.traffic}. */
 public record PeerTrafficPriorityArguments(
-        @Doc(
-                        "`present` prioritizes peer traffic; `absent` removes the prioritization and its unit.")
-                @DefaultFromVariable("etcd_traffic")
-                @DefaultValue("present")
-                State state,
+        @Doc("`present` prioritizes peer traffic; `absent` removes the prioritization and its unit.")
+        @DefaultFromVariable("etcd_traffic")
+        @DefaultValue("present")
+        State state,
+
         @FlattenedRecord MemberAccess access) {
     /** Whether peer traffic is prioritized. */
     public enum State {

@@ -27,23 +27,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Gives packets for etcd's peers priority over those for its clients. */
-public final class PeerTrafficPriorityModule
-        implements Module<PeerTrafficPriorityArguments, PeerTrafficPriorityState> {
+public final class PeerTrafficPriorityModule implements Module<PeerTrafficPriorityArguments, PeerTrafficPriorityState> {
     public static final ModuleSpec<PeerTrafficPriorityArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.traffic",
-                    PeerTrafficPriorityArguments.class,
-                    """
-                    Prioritizes peer traffic over client traffic, so that members stay connected while clients \
-                    saturate the link. `tc` configures the interface that leads to the peers, for IPv4 and IPv6, \
-                    and the unit `etcd-traffic.service` reapplies this after a boot. Replaces the kernel's \
-                    default qdisc; refuses an interface whose qdisc was set by another tool.\
-                    """,
-                    """
-                    - name: Prioritize peer traffic
-                      etcd.traffic:
-                      become: true
-                    """);
+            ModuleSpec.of("etcd.traffic", PeerTrafficPriorityArguments.class, """
+                Prioritizes peer traffic over client traffic, so that members stay connected while clients \
+                saturate the link. `tc` configures the interface that leads to the peers, for IPv4 and IPv6, \
+                and the unit `etcd-traffic.service` reapplies this after a boot. Replaces the kernel's \
+                default qdisc; refuses an interface whose qdisc was set by another tool.\
+                """, """
+                - name: Prioritize peer traffic
+                  etcd.traffic:
+                  become: true
+                """);
 
     @Override
     public ModuleSpec<PeerTrafficPriorityArguments> spec() {
@@ -51,8 +46,7 @@ public final class PeerTrafficPriorityModule
     }
 
     @Override
-    public ObservationMethod<PeerTrafficPriorityState> observe(
-            ModuleCall<PeerTrafficPriorityArguments> call) {
+    public ObservationMethod<PeerTrafficPriorityState> observe(ModuleCall<PeerTrafficPriorityArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             if (call.args().state() == State.ABSENT) {
                 return inspect(host, List.of(), new TreeSet<>(), new TreeSet<>());
@@ -60,8 +54,7 @@ public final class PeerTrafficPriorityModule
             List<String> names = new ArrayList<>();
             SortedSet<Integer> peers = new TreeSet<>();
             SortedSet<Integer> clients = new TreeSet<>();
-            MemberAccessByHost connections =
-                    MemberAccessByHost.of(call, PeerTrafficPriorityArguments::access);
+            MemberAccessByHost connections = MemberAccessByHost.of(call, PeerTrafficPriorityArguments::access);
             try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
                 for (ListedMember member : rpc.members()) {
                     for (String url : member.peerUrls()) {
@@ -79,18 +72,12 @@ public final class PeerTrafficPriorityModule
     }
 
     private static PeerTrafficPriorityState inspect(
-            HostAccess host,
-            List<String> names,
-            SortedSet<Integer> peers,
-            SortedSet<Integer> clients)
+            HostAccess host, List<String> names, SortedSet<Integer> peers, SortedSet<Integer> clients)
             throws Failure, InterruptedException {
         List<String> parameters = new ArrayList<>(List.of(PeerTrafficPriorityUnit.NAME));
         parameters.addAll(names);
-        ScriptResult reply =
-                host.run(
-                        ScriptFactory.reading(
-                                ScriptFactory.text(PeerTrafficPriorityModule.class, "traffic.sh"),
-                                parameters.toArray(String[]::new)));
+        ScriptResult reply = host.run(ScriptFactory.reading(
+                ScriptFactory.text(PeerTrafficPriorityModule.class, "traffic.sh"), parameters.toArray(String[]::new)));
         return PeerTrafficPriorityState.parse(reply, peers, clients);
     }
 
@@ -108,21 +95,15 @@ public final class PeerTrafficPriorityModule
             return new Change.None<>();
         }
         Act.Kind kind =
-                state.installed().isEmpty()
-                        ? Act.Kind.CREATE
-                        : wanted.isEmpty() ? Act.Kind.REMOVE : Act.Kind.CHANGE;
+                state.installed().isEmpty() ? Act.Kind.CREATE : wanted.isEmpty() ? Act.Kind.REMOVE : Act.Kind.CHANGE;
         return new Change.Some<>(
-                List.of(
-                        Act.quiet(
-                                kind,
-                                PeerTrafficPriorityUnit.NAME,
-                                wanted.isEmpty()
-                                        ? "stop prioritizing peer traffic"
-                                        : state.description()
-                                                + (kind == Act.Kind.CREATE
-                                                        ? "; new, 0644, root:root"
-                                                        : ""),
-                                install(wanted))),
+                List.of(Act.quiet(
+                        kind,
+                        PeerTrafficPriorityUnit.NAME,
+                        wanted.isEmpty()
+                                ? "stop prioritizing peer traffic"
+                                : state.description() + (kind == Act.Kind.CREATE ? "; new, 0644, root:root" : ""),
+                        install(wanted))),
                 state.with(wanted),
                 Set.of());
     }
@@ -143,8 +124,7 @@ public final class PeerTrafficPriorityModule
     }
 
     @Override
-    public Value.MapValue result(
-            PeerTrafficPriorityState state, ModuleCall<PeerTrafficPriorityArguments> call) {
+    public Value.MapValue result(PeerTrafficPriorityState state, ModuleCall<PeerTrafficPriorityArguments> call) {
         return ModuleCall.nothing();
     }
 }

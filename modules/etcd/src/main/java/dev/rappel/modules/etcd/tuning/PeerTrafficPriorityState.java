@@ -36,8 +36,7 @@ record PeerTrafficPriorityState(
     }
 
     /** Parses the output of {@code traffic.sh}. */
-    static PeerTrafficPriorityState parse(
-            ScriptResult reply, SortedSet<Integer> peers, SortedSet<Integer> clients)
+    static PeerTrafficPriorityState parse(ScriptResult reply, SortedSet<Integer> peers, SortedSet<Integer> clients)
             throws Failure {
         List<String> unknown = all(reply, "unknown");
         if (!reply.ok() || !unknown.isEmpty()) {
@@ -50,13 +49,9 @@ record PeerTrafficPriorityState(
         List<String> queues = all(reply, "queue");
         return new PeerTrafficPriorityState(
                 new PeerTrafficPriorityUnit(
-                        queues.stream().map(PeerTrafficPriorityState::firstWord).toList(),
-                        peers,
-                        clients),
+                        queues.stream().map(PeerTrafficPriorityState::firstWord).toList(), peers, clients),
                 String.join("", all(reply, "tc")),
-                new String(
-                        Base64.getDecoder().decode(String.join("", all(reply, "unit"))),
-                        StandardCharsets.UTF_8),
+                new String(Base64.getDecoder().decode(String.join("", all(reply, "unit"))), StandardCharsets.UTF_8),
                 all(reply, "state").contains("active enabled"),
                 queues,
                 all(reply, "below"),
@@ -101,19 +96,16 @@ record PeerTrafficPriorityState(
     /** Returns why traffic cannot be prioritized on this host, if so. */
     Optional<Change<PeerTrafficPriorityState>> refusal() {
         if (tc.isEmpty()) {
-            return Optional.of(
-                    new Change.Blocked<>(
-                            "tc is not installed on the host",
-                            "install iproute2 (Debian) or iproute-tc (Red Hat)",
-                            Change.Lifted.BY_ACTS));
+            return Optional.of(new Change.Blocked<>(
+                    "tc is not installed on the host",
+                    "install iproute2 (Debian) or iproute-tc (Red Hat)",
+                    Change.Lifted.BY_ACTS));
         }
         if (!below.isEmpty()) {
             String[] names = below.getFirst().split(" ", 2);
-            return Optional.of(
-                    new Change.Blocked<>(
-                            "%s leads to the peers, but its packets queue on the underlying %s"
-                                    .formatted(names[0], names[1]),
-                            "prioritize traffic there manually, or leave `traffic` out of `tune`"));
+            return Optional.of(new Change.Blocked<>(
+                    "%s leads to the peers, but its packets queue on the underlying %s".formatted(names[0], names[1]),
+                    "prioritize traffic there manually, or leave `traffic` out of `tune`"));
         }
         return queues.stream()
                 .filter(queue -> !isOurs(queue) && !isKernels(queue))
@@ -134,10 +126,7 @@ record PeerTrafficPriorityState(
     /** Describes the unit's effect for the plan. */
     String description() {
         return "on %s, port %s has priority over %s"
-                .formatted(
-                        String.join(" and ", unit.interfaces()),
-                        ports(unit.peers()),
-                        ports(unit.clients()));
+                .formatted(String.join(" and ", unit.interfaces()), ports(unit.peers()), ports(unit.clients()));
     }
 
     private static String ports(SortedSet<Integer> ports) {
@@ -152,13 +141,8 @@ record PeerTrafficPriorityState(
                 text,
                 !text.isEmpty(),
                 queues.stream()
-                        .map(queue ->
-                                firstWord(queue)
-                                        + (text.isEmpty()
-                                                ? " "
-                                                : " qdisc prio "
-                                                        + PeerTrafficPriorityUnit.HANDLE
-                                                        + " root"))
+                        .map(queue -> firstWord(queue)
+                                + (text.isEmpty() ? " " : " qdisc prio " + PeerTrafficPriorityUnit.HANDLE + " root"))
                         .toList(),
                 below,
                 filters.stream().map(_ -> text.isEmpty() ? 0L : unit.filters()).toList());

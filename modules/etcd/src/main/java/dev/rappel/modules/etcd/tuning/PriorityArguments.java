@@ -11,27 +11,26 @@ import java.util.TreeMap;
 
 /** Arguments of {@code etcd.priority}. */
 public record PriorityArguments(
-        @Doc(
-                        "Priorities by systemd's names: IOSchedulingClass, IOSchedulingPriority, IOWeight, CPUWeight, Nice, OOMScoreAdjust. `{}` removes the overrides.")
-                @DefaultFromVariable("etcd_priorities")
-                @DefaultValue(
-                        "{IOSchedulingClass: best-effort, IOSchedulingPriority: 0, IOWeight: 1000,"
-                                + " CPUWeight: 1000, Nice: -10, OOMScoreAdjust: -900}")
-                @ExampleValue("{Nice: -5, OOMScoreAdjust: -500}")
-                Map<String, String> settings,
+        @Doc("Priorities by systemd's names: IOSchedulingClass, IOSchedulingPriority, IOWeight, CPUWeight, Nice,"
+                + " OOMScoreAdjust. `{}` removes the overrides.")
+        @DefaultFromVariable("etcd_priorities")
+        @DefaultValue("{IOSchedulingClass: best-effort, IOSchedulingPriority: 0, IOWeight: 1000,"
+                + " CPUWeight: 1000, Nice: -10, OOMScoreAdjust: -900}")
+        @ExampleValue("{Nice: -5, OOMScoreAdjust: -500}")
+        Map<String, String> settings,
+
         @Doc("etcd's unit; `.service` may be left out.")
-                @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
-                @DefaultValue("etcd")
-                @ExampleValue("etcd")
-                String unit) {
+        @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
+        @DefaultValue("etcd")
+        @ExampleValue("etcd")
+        String unit) {
     /** The range of each numeric setting. */
-    private static final Map<String, int[]> NUMBERS =
-            Map.of(
-                    "IOSchedulingPriority", new int[] {0, 7},
-                    "IOWeight", new int[] {1, 10_000},
-                    "CPUWeight", new int[] {1, 10_000},
-                    "Nice", new int[] {-20, 19},
-                    "OOMScoreAdjust", new int[] {-1000, 1000});
+    private static final Map<String, int[]> NUMBERS = Map.of(
+            "IOSchedulingPriority", new int[] {0, 7},
+            "IOWeight", new int[] {1, 10_000},
+            "CPUWeight", new int[] {1, 10_000},
+            "Nice", new int[] {-20, 19},
+            "OOMScoreAdjust", new int[] {-1000, 1000});
 
     static final String IO_CLASS = "IOSchedulingClass";
 
@@ -43,24 +42,19 @@ public record PriorityArguments(
     private static void check(String name, String value) {
         int[] range = NUMBERS.get(name);
         if (range == null && !name.equals(IO_CLASS)) {
-            throw new IllegalArgumentException(
-                    "`" + name + "` is not a supported priority setting");
+            throw new IllegalArgumentException("`" + name + "` is not a supported priority setting");
         }
-        boolean fits =
-                range == null
-                        ? value.matches("realtime|best-effort|idle")
-                        : value.matches("-?[0-9]{1,5}")
-                                && Integer.parseInt(value) >= range[0]
-                                && Integer.parseInt(value) <= range[1];
+        boolean fits = range == null
+                ? value.matches("realtime|best-effort|idle")
+                : value.matches("-?[0-9]{1,5}")
+                        && Integer.parseInt(value) >= range[0]
+                        && Integer.parseInt(value) <= range[1];
         if (!fits) {
-            throw new IllegalArgumentException(
-                    "`%s` must be %s, not `%s`"
-                            .formatted(
-                                    name,
-                                    range == null
-                                            ? "realtime, best-effort or idle"
-                                            : range[0] + " to " + range[1],
-                                    value));
+            throw new IllegalArgumentException("`%s` must be %s, not `%s`"
+                    .formatted(
+                            name,
+                            range == null ? "realtime, best-effort or idle" : range[0] + " to " + range[1],
+                            value));
         }
     }
 

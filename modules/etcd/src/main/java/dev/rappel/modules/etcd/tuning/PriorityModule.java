@@ -21,20 +21,16 @@ import java.util.Set;
 /** Gives a member priority over other processes on its host. */
 public final class PriorityModule implements Module<PriorityArguments, PriorityState> {
     public static final ModuleSpec<PriorityArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.priority",
-                    PriorityArguments.class,
-                    """
-                    Sets the member's I/O, CPU and OOM priorities: immediately for all threads of the running \
-                    process, without a restart, and in a drop-in of its unit for the next start. The plan lists \
-                    the settings that the disk's I/O scheduler ignores.\
-                    """,
-                    """
-                    - name: Prioritize etcd on its host
-                      etcd.priority:
-                        settings: {Nice: -10, OOMScoreAdjust: -900}
-                      become: true
-                    """);
+            ModuleSpec.of("etcd.priority", PriorityArguments.class, """
+                Sets the member's I/O, CPU and OOM priorities: immediately for all threads of the running \
+                process, without a restart, and in a drop-in of its unit for the next start. The plan lists \
+                the settings that the disk's I/O scheduler ignores.\
+                """, """
+                - name: Prioritize etcd on its host
+                  etcd.priority:
+                    settings: {Nice: -10, OOMScoreAdjust: -900}
+                  become: true
+                """);
 
     @Override
     public ModuleSpec<PriorityArguments> spec() {
@@ -73,33 +69,28 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
         description.add(
                 wanted.isEmpty()
                         ? "revert to the unit's own priorities"
-                        : missing.isEmpty()
-                                ? "priorities for its next start"
-                                : String.join(", ", missing));
+                        : missing.isEmpty() ? "priorities for its next start" : String.join(", ", missing));
         List<String> fixed = state.fixed(wanted);
         if (!fixed.isEmpty()) {
-            description.add(
-                    "deferred to its next start: "
-                            + String.join(", ", fixed)
-                            + ", which root cannot change on this host");
+            description.add("deferred to its next start: "
+                    + String.join(", ", fixed)
+                    + ", which root cannot change on this host");
         }
         description.addAll(state.ignored(wanted));
         if (differs && state.installed().isEmpty()) {
             description.add("new drop-in, 0644, root:root");
         }
-        Act act =
-                new Act(
-                        Act.Kind.CHANGE,
-                        unit(call),
-                        String.join("\n", description),
-                        differs
-                                ? Optional.of(
-                                        new Act.Difference(
-                                                new Value.Text(state.installed()),
-                                                new Value.Text(call.args().dropIn())))
-                                : Optional.empty(),
-                        false,
-                        List.of(set(call, call.args().dropIn())));
+        Act act = new Act(
+                Act.Kind.CHANGE,
+                unit(call),
+                String.join("\n", description),
+                differs
+                        ? Optional.of(new Act.Difference(
+                                new Value.Text(state.installed()),
+                                new Value.Text(call.args().dropIn())))
+                        : Optional.empty(),
+                false,
+                List.of(set(call, call.args().dropIn())));
         return new Change.Some<>(List.of(act), state.with(call.args()), Set.of());
     }
 
@@ -113,10 +104,7 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
     }
 
     @Override
-    public Undo undo(
-            PriorityState before,
-            ModuleCall<PriorityArguments> call,
-            Change.Some<PriorityState> change) {
+    public Undo undo(PriorityState before, ModuleCall<PriorityArguments> call, Change.Some<PriorityState> change) {
         return new Undo.Steps(List.of(set(call, before.installed())));
     }
 

@@ -85,9 +85,7 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
     List<String> fixed(Map<String, String> wanted) {
         return wanted.keySet().stream()
                 .filter(name -> !name.endsWith("Weight"))
-                .filter(name ->
-                        !answer.containsKey(
-                                name.equals("OOMScoreAdjust") ? "oom_allowed" : "nice_allowed"))
+                .filter(name -> !answer.containsKey(name.equals("OOMScoreAdjust") ? "oom_allowed" : "nice_allowed"))
                 .toList();
     }
 
@@ -96,17 +94,15 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
         List<String> lines = new ArrayList<>();
         for (String disk : disks) {
             String scheduler = disk.substring(disk.indexOf(' ') + 1);
-            List<String> ignored =
-                    wanted.keySet().stream()
-                            .filter(name -> name.startsWith("IO") && !honors(scheduler, name))
-                            .toList();
+            List<String> ignored = wanted.keySet().stream()
+                    .filter(name -> name.startsWith("IO") && !honors(scheduler, name))
+                    .toList();
             if (!ignored.isEmpty()) {
-                lines.add(
-                        "%s ignores %s: its I/O scheduler is %s"
-                                .formatted(
-                                        disk.substring(0, disk.indexOf(' ')),
-                                        String.join(", ", ignored),
-                                        scheduler.replace("+iocost", "")));
+                lines.add("%s ignores %s: its I/O scheduler is %s"
+                        .formatted(
+                                disk.substring(0, disk.indexOf(' ')),
+                                String.join(", ", ignored),
+                                scheduler.replace("+iocost", "")));
             }
         }
         return lines;
@@ -126,8 +122,7 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
     PriorityState with(PriorityArguments args) {
         Map<String, String> updated = new HashMap<>(answer);
         updated.put(
-                "installed",
-                Base64.getEncoder().encodeToString(args.dropIn().getBytes(StandardCharsets.UTF_8)));
+                "installed", Base64.getEncoder().encodeToString(args.dropIn().getBytes(StandardCharsets.UTF_8)));
         Map<String, String> wanted = args.settings();
         updated.put("nice", wanted.getOrDefault("Nice", field("nice")));
         updated.put("oom", wanted.getOrDefault("OOMScoreAdjust", field("oom")));

@@ -24,12 +24,8 @@ final class AvailabilityProberTest {
 
     /** The time at which a member is asked again, in milliseconds. */
     private static long turn(long now, long pause, long part) {
-        Duration wait =
-                AvailabilityProber.untilNextProbe(
-                        Duration.ofMillis(now),
-                        Duration.ofMillis(pause),
-                        Duration.ofMillis(part),
-                        EVERY);
+        Duration wait = AvailabilityProber.untilNextProbe(
+                Duration.ofMillis(now), Duration.ofMillis(pause), Duration.ofMillis(part), EVERY);
         return now + wait.toMillis();
     }
 }

@@ -103,13 +103,12 @@ final class AvailabilityRecorderTest {
 
     @Test
     void formats_durations_and_counts() {
-        assertThat(
-                        List.of(
-                                AvailabilityText.count(1_240),
-                                AvailabilityText.time(Duration.ofMillis(38)),
-                                AvailabilityText.time(Duration.ofMillis(4_300)),
-                                AvailabilityText.time(Duration.ofSeconds(12)),
-                                AvailabilityText.time(Duration.ofSeconds(185))))
+        assertThat(List.of(
+                        AvailabilityText.count(1_240),
+                        AvailabilityText.time(Duration.ofMillis(38)),
+                        AvailabilityText.time(Duration.ofMillis(4_300)),
+                        AvailabilityText.time(Duration.ofSeconds(12)),
+                        AvailabilityText.time(Duration.ofSeconds(185))))
                 .containsExactly("1 240", "38 ms", "4.3 s", "12 s", "3m 5s");
     }
 

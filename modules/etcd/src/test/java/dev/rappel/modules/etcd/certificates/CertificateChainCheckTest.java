@@ -14,8 +14,8 @@ final class CertificateChainCheckTest {
     private final TestAuthority root = new TestAuthority("root");
     private final TestAuthority middle = new TestAuthority("middle");
     private final String issued = middle.certificate(root);
-    private final String leaf =
-            middle.issue("h1", Duration.ofDays(9), KeyPurposeId.id_kp_serverAuth).certificate();
+    private final String leaf = middle.issue("h1", Duration.ofDays(9), KeyPurposeId.id_kp_serverAuth)
+            .certificate();
 
     CertificateChainCheckTest() throws Exception {}
 
@@ -30,18 +30,19 @@ final class CertificateChainCheckTest {
     @Test
     void ignores_unrelated_entries_in_the_file() throws Exception {
         String other = new TestAuthority("other").certificate();
-        assertThat(
-                        CertificateChainCheck.of(
-                                read(leaf + other + issued), read(other + root.certificate())))
+        assertThat(CertificateChainCheck.of(read(leaf + other + issued), read(other + root.certificate())))
                 .isTrue();
-        assertThat(CertificateChainCheck.of(read(leaf + other + issued), read(other))).isFalse();
-        assertThat(CertificateChainCheck.of(read(leaf), read(root.certificate()))).isFalse();
+        assertThat(CertificateChainCheck.of(read(leaf + other + issued), read(other)))
+                .isFalse();
+        assertThat(CertificateChainCheck.of(read(leaf), read(root.certificate())))
+                .isFalse();
     }
 
     /** As where both were made with the same number of days, one after the other. */
     @Test
     void a_certificate_may_outlive_a_plain_ca() throws Exception {
-        assertThat(CertificateChainCheck.of(read(leaf), read(middle.plainCertificate()))).isTrue();
+        assertThat(CertificateChainCheck.of(read(leaf), read(middle.plainCertificate())))
+                .isTrue();
     }
 
     @Test

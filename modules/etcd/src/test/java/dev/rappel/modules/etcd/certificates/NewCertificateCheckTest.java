@@ -8,16 +8,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class NewCertificateCheckTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    CN=etcd-peer,O=ops   | etcd-peer
-                    CN=a\\,b              | a,b
-                    CN=last,CN=first     | last
-                    CN=etcd+OU=peers     | etcd
-                    O=CN\\=etcd           | ''
-                    """)
+    @CsvSource(delimiter = '|', textBlock = """
+        CN=etcd-peer,O=ops   | etcd-peer
+        CN=a\\,b              | a,b
+        CN=last,CN=first     | last
+        CN=etcd+OU=peers     | etcd
+        O=CN\\=etcd           | ''
+        """)
     void the_common_name_is_compared_as_a_whole(String subject, String expected) {
         assertThat(NewCertificateCheck.commonName(new X500Principal(subject))).isEqualTo(expected);
     }

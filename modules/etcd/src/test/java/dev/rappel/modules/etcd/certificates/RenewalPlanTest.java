@@ -29,7 +29,8 @@ final class RenewalPlanTest {
 
     private static final Duration LONG = Duration.ofDays(300);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private TestAuthority old;
     private TestAuthority next;
@@ -68,9 +69,7 @@ final class RenewalPlanTest {
         resumed = Optional.of(RenewalStep.TRUST);
         assertThat(renewal(false).step()).isEqualTo(RenewalStep.TRUST);
         resumed = Optional.of(RenewalStep.DROP);
-        assertThat(renewal(true).step())
-                .as("an earlier step has work left")
-                .isEqualTo(RenewalStep.CERTIFICATES);
+        assertThat(renewal(true).step()).as("an earlier step has work left").isEqualTo(RenewalStep.CERTIFICATES);
         give("a", a);
         give("b", b);
         assertThat(renewal(true).step()).isEqualTo(RenewalStep.DROP);
@@ -97,9 +96,7 @@ final class RenewalPlanTest {
         assertThat(both)
                 .isInstanceOfSatisfying(
                         FileContent.Inline.class,
-                        text ->
-                                assertThat(text.text())
-                                        .isEqualTo(new Value.Text(trusted + authority)));
+                        text -> assertThat(text.text()).isEqualTo(new Value.Text(trusted + authority)));
 
         trusted += authority;
         assertThat(renewal(true).step()).isEqualTo(RenewalStep.CERTIFICATES);
@@ -120,8 +117,7 @@ final class RenewalPlanTest {
         trusted += next.certificate();
         a = good(next, "a");
         give("a", a);
-        Files.writeString(
-                folder.resolve("ca.pem"), trusted.substring(trusted.lastIndexOf("-----BEGIN")));
+        Files.writeString(folder.resolve("ca.pem"), trusted.substring(trusted.lastIndexOf("-----BEGIN")));
         assertThat(problems(true)).contains("still signed by the old CA");
     }
 
@@ -194,7 +190,8 @@ final class RenewalPlanTest {
         assertThat(renewal(false).problems()).isEmpty();
         List<RenewedFile> changes = member("a", a).changes(RenewalStep.REPLACE);
         assertThat(changes).hasSize(3);
-        assertThat(changes.get(1).content().sha256()).isEqualTo(file("", authority).sha256());
+        assertThat(changes.get(1).content().sha256())
+                .isEqualTo(file("", authority).sha256());
 
         more = "--initial-cluster a=x,b=x,c=x,d=x,e=x";
         assertThat(problems(false)).contains("the play has 2 of 5");
@@ -205,15 +202,14 @@ final class RenewalPlanTest {
         trusted = next.certificate();
         MemberTlsFiles replaced = member("a", good(next, "a")).current();
         assertThat(replaced.expiredCaOptions()).isEmpty();
-        assertThat(
-                        new MemberTlsFiles(
-                                        "a",
-                                        replaced.member(),
-                                        replaced.files(),
-                                        Map.of(
-                                                "peer-trusted-ca-file",
-                                                file("", old.expiredCertificate()).certificates()))
-                                .expiredCaOptions())
+        assertThat(new MemberTlsFiles(
+                                "a",
+                                replaced.member(),
+                                replaced.files(),
+                                Map.of(
+                                        "peer-trusted-ca-file",
+                                        file("", old.expiredCertificate()).certificates()))
+                        .expiredCaOptions())
                 .containsExactly("peer-trusted-ca-file");
     }
 
@@ -231,8 +227,7 @@ final class RenewalPlanTest {
     }
 
     private RenewalPlan renewal(boolean drop) throws Exception {
-        return RenewalPlan.of(
-                List.of(member("a", a), member("b", b)), drop, resumed, Instant.now());
+        return RenewalPlan.of(List.of(member("a", a), member("b", b)), drop, resumed, Instant.now());
     }
 
     private void give(String host, Identity identity) throws Exception {
@@ -250,19 +245,15 @@ final class RenewalPlanTest {
     }
 
     private static HostFile file(String path, String text) {
-        return new HostFile(
-                path, Sha256.of(text.getBytes(StandardCharsets.UTF_8)), "600", "0:0", text);
+        return new HostFile(path, Sha256.of(text.getBytes(StandardCharsets.UTF_8)), "600", "0:0", text);
     }
 
     private DiscoveredMember discovered(String host) {
-        String unit =
-                """
-                [Service]
-                ExecStart=/usr/bin/etcd --initial-advertise-peer-urls https://%s:2380 \\
-                  --peer-cert-file /links/current.pem %s
-                """
-                        .formatted(host, more);
-        return TestMember.of(
-                "node " + host, TestMember.unit(unit), "program etcd 00 3.6.14 - /usr/bin/etcd");
+        String unit = """
+            [Service]
+            ExecStart=/usr/bin/etcd --initial-advertise-peer-urls https://%s:2380 \\
+              --peer-cert-file /links/current.pem %s
+            """.formatted(host, more);
+        return TestMember.of("node " + host, TestMember.unit(unit), "program etcd 00 3.6.14 - /usr/bin/etcd");
     }
 }

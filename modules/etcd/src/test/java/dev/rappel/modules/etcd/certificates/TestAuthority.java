@@ -79,9 +79,7 @@ final class TestAuthority {
         KeyPair key = newKey();
         JcaX509v3CertificateBuilder builder = builder(new X500Principal("CN=" + host), key, left);
         builder.addExtension(
-                Extension.subjectAlternativeName,
-                false,
-                new GeneralNames(new GeneralName(GeneralName.dNSName, host)));
+                Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(GeneralName.dNSName, host)));
         builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
         return new Identity(signed(builder), pem("PRIVATE KEY", key.getPrivate().getEncoded()));
     }

@@ -15,22 +15,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The health of a cluster at each moment of a recorded roll from 3.5.33 to 3.4.45. */
 final class DownTo34Test {
-    private static final Set<Moment> H3_LEADS =
-            EnumSet.of(
-                    Moment.AT_REST,
-                    Moment.PUT_BACK,
-                    Moment.FIRST_JUST_STARTED,
-                    Moment.FIRST_DONE,
-                    Moment.SECOND_DONE);
+    private static final Set<Moment> H3_LEADS = EnumSet.of(
+            Moment.AT_REST, Moment.PUT_BACK, Moment.FIRST_JUST_STARTED, Moment.FIRST_DONE, Moment.SECOND_DONE);
 
     private static final Set<Moment> H1_LEADS =
             EnumSet.of(Moment.LEADERSHIP_MOVED, Moment.LAST_JUST_STARTED, Moment.FINISHED);
 
     @ParameterizedTest
-    @EnumSource(
-            value = Moment.class,
-            names = "STARTED_WITHOUT_SWITCH",
-            mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(value = Moment.class, names = "STARTED_WITHOUT_SWITCH", mode = EnumSource.Mode.EXCLUDE)
     void a_complete_cluster_is_healthy_with_mixed_versions(Moment moment) {
         assertThat(ClusterHealthCheck.findings(Trace34.at(moment).cluster())).isEmpty();
     }
@@ -44,10 +36,7 @@ final class DownTo34Test {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = Moment.class,
-            names = "STARTED_WITHOUT_SWITCH",
-            mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(value = Moment.class, names = "STARTED_WITHOUT_SWITCH", mode = EnumSource.Mode.EXCLUDE)
     void followers_may_stop_and_the_leader_transfers_leadership_first(Moment moment) {
         ClusterState state = Trace34.at(moment).cluster();
         String leader = state.leader().orElseThrow().host();
@@ -76,8 +65,7 @@ final class DownTo34Test {
         for (String host : List.of("h2", "h3")) {
             assertThat(QuorumGuard.judge(state, host))
                     .isInstanceOfSatisfying(
-                            GuardVerdict.Denied.class,
-                            d -> assertThat(d.why()).endsWith("needed; unhealthy: h1"));
+                            GuardVerdict.Denied.class, d -> assertThat(d.why()).endsWith("needed; unhealthy: h1"));
         }
     }
 
@@ -90,7 +78,8 @@ final class DownTo34Test {
                 assertThat(a.status().downgrade()).isEmpty();
             }
         }
-        MemberStatus first = Trace34.at(Moment.FINISHED).cluster().on("h1").orElseThrow().status();
+        MemberStatus first =
+                Trace34.at(Moment.FINISHED).cluster().on("h1").orElseThrow().status();
         assertThat(MemberStatus.hex(first.id())).isEqualTo("8b1cf3e9498a1b00");
         assertThat(first.leads()).isTrue();
     }

@@ -10,51 +10,43 @@ import org.junit.jupiter.api.Test;
 final class JournalExplainerTest {
     @Test
     void the_reason_is_the_fatal_line_without_its_surroundings() {
-        assertThat(
-                        JournalExplainer.reason(
-                                List.of(
-                                        "{\"level\":\"info\",\"msg\":\"starting\"}",
-                                        "{\"level\":\"fatal\",\"ts\":\"x\",\"msg\":\"failed to start\","
-                                                + "\"error\":\"bind: in use\",\"stacktrace\":\"y\"}",
-                                        "{\"level\":\"info\",\"msg\":\"later\"}")))
+        assertThat(JournalExplainer.reason(List.of(
+                        "{\"level\":\"info\",\"msg\":\"starting\"}",
+                        "{\"level\":\"fatal\",\"ts\":\"x\",\"msg\":\"failed to start\","
+                                + "\"error\":\"bind: in use\",\"stacktrace\":\"y\"}",
+                        "{\"level\":\"info\",\"msg\":\"later\"}")))
                 .contains("failed to start: bind: in use");
     }
 
     @Test
     void the_latest_start_with_a_fatal_line_wins() {
-        assertThat(
-                        JournalExplainer.reason(
-                                List.of(
-                                        "Starting etcd.service - etcd...",
-                                        "panic: mended since",
-                                        "Starting etcd.service - etcd...",
-                                        "panic: why it is down",
-                                        "panic: [recovered]",
-                                        "Starting etcd.service - etcd...",
-                                        "{\"level\":\"info\",\"msg\":\"starting\"}")))
+        assertThat(JournalExplainer.reason(List.of(
+                        "Starting etcd.service - etcd...",
+                        "panic: mended since",
+                        "Starting etcd.service - etcd...",
+                        "panic: why it is down",
+                        "panic: [recovered]",
+                        "Starting etcd.service - etcd...",
+                        "{\"level\":\"info\",\"msg\":\"starting\"}")))
                 .contains("panic: why it is down");
     }
 
     @Test
     void a_binary_older_than_its_data_suggests_a_cancelled_downgrade() {
-        String log =
-                """
-                why it ended right after its start
-                {"level":"fatal","msg":"discovery failed","error":"version \\"3.7.0\\" is not supported"}
-                """;
-        Failure failure =
-                JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
+        String log = """
+            why it ended right after its start
+            {"level":"fatal","msg":"discovery failed","error":"version \\"3.7.0\\" is not supported"}
+            """;
+        Failure failure = JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
         assertThat(failure.why()).endsWith("discovery failed: version \"3.7.0\" is not supported");
         assertThat(failure.help()).contains("has been cancelled");
     }
 
     @Test
     void a_member_rejected_by_a_downgrade_gets_its_own_remedy() {
-        String help =
-                help(
-                        "{\"level\":\"fatal\",\"msg\":\"invalid downgrade; server version is not allowed to join"
-                                + " when downgrade is enabled\",\"current-server-version\":\"3.5.33\","
-                                + "\"target-cluster-version\":\"3.4\"}");
+        String help = help("{\"level\":\"fatal\",\"msg\":\"invalid downgrade; server version is not allowed to join"
+                + " when downgrade is enabled\",\"current-server-version\":\"3.5.33\","
+                + "\"target-cluster-version\":\"3.4\"}");
         assertThat(help)
                 .startsWith("a downgrade is enabled")
                 .contains("etcdctl downgrade cancel")
@@ -65,109 +57,87 @@ final class JournalExplainerTest {
     @Test
     void a_3_4_on_data_of_3_5_is_told_which_option_it_lacks() {
         String plain =
-                "invalid downgrade; (current version: 3.4.45 is lower than determined cluster"
-                        + " version: 3.5).";
-        String json =
-                "{\"level\":\"fatal\",\"msg\":\"invalid downgrade; server version is lower than determined"
-                        + " cluster version\",\"current-server-version\":\"%s\","
-                        + "\"determined-cluster-version\":\"%s\"}";
+                "invalid downgrade; (current version: 3.4.45 is lower than determined cluster" + " version: 3.5).";
+        String json = "{\"level\":\"fatal\",\"msg\":\"invalid downgrade; server version is lower than determined"
+                + " cluster version\",\"current-server-version\":\"%s\","
+                + "\"determined-cluster-version\":\"%s\"}";
         assertThat(help(plain)).contains("next-cluster-version-compatible");
-        assertThat(help(json.formatted("3.4.45", "3.5")))
-                .contains("next-cluster-version-compatible");
-        assertThat(help(json.formatted("3.5.33", "3.6")))
-                .contains("older than its data", "etcd-back-to-3.6.yml");
+        assertThat(help(json.formatted("3.4.45", "3.5"))).contains("next-cluster-version-compatible");
+        assertThat(help(json.formatted("3.5.33", "3.6"))).contains("older than its data", "etcd-back-to-3.6.yml");
     }
 
     @Test
     void explains_3_7_crashing_on_entries_of_3_5() {
-        String log =
-                """
-                {"level":"panic","caller":"schedule/schedule.go:202","msg":"execute job failed","job":"server_applyAll","panic":"unmarshal should never fail (proto: cannot parse invalid wire-format data)","stacktrace":"x"}
-                panic: unmarshal should never fail (proto: cannot parse invalid wire-format data) [recovered]
-                \tpanic: execute job failed
-                """;
-        Failure failure =
-                JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
+        String log = """
+            {"level":"panic","caller":"schedule/schedule.go:202","msg":"execute job failed","job":"server_applyAll","panic":"unmarshal should never fail (proto: cannot parse invalid wire-format data)","stacktrace":"x"}
+            panic: unmarshal should never fail (proto: cannot parse invalid wire-format data) [recovered]
+            \tpanic: execute job failed
+            """;
+        Failure failure = JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
         assertThat(failure.why())
-                .endsWith(
-                        "execute job failed: unmarshal should never fail (proto: cannot parse invalid"
-                                + " wire-format data)");
+                .endsWith("execute job failed: unmarshal should never fail (proto: cannot parse invalid"
+                        + " wire-format data)");
         assertThat(failure.help()).contains("3.7.4");
     }
 
     @Test
     void explains_3_6_exiting_on_v2_keys() {
         String store = "detected disallowed custom content in v2store for stage --v2-deprecation=x";
-        for (String line :
-                List.of(
-                        "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\""
-                                + store
-                                + "\"}",
-                        "panic: detected disallowed v2 WAL for stage --v2-deprecation=write-only")) {
+        for (String line : List.of(
+                "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"" + store + "\"}",
+                "panic: detected disallowed v2 WAL for stage --v2-deprecation=write-only")) {
             assertThat(help(line)).contains("v2 keys", "reinstall 3.5");
         }
     }
 
     private static String help(String line) {
-        return JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, line, "")).help();
+        return JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, line, ""))
+                .help();
     }
 
     @Test
     void names_a_dependent_unit_that_did_not_restart() {
-        ScriptResult reply =
-                new ScriptResult(4, "flanneld.service\nwhy it ran before\npanic: no lease\n", "");
+        ScriptResult reply = new ScriptResult(4, "flanneld.service\nwhy it ran before\npanic: no lease\n", "");
         assertThat(JournalExplainer.failure("h1", "etcd.service", reply))
-                .hasMessage(
-                        "flanneld.service on h1 is not serving: it ran before: panic: no lease");
+                .hasMessage("flanneld.service on h1 is not serving: it ran before: panic: no lease");
     }
 
     @Test
     void a_rollback_also_takes_the_reason_from_the_journal() {
-        ScriptResult old =
-                new ScriptResult(
-                        3,
-                        "why it ended right after its start\npanic: disk is gone\n",
-                        "etcd.service: it ended right after its start");
-        assertThat(JournalExplainer.why(old))
-                .isEqualTo("it ended right after its start: panic: disk is gone");
-        ScriptResult other =
-                new ScriptResult(4, "flanneld.service\nwhy it ran before\npanic: no lease\n", "");
-        assertThat(JournalExplainer.why(other))
-                .isEqualTo("flanneld.service: it ran before: panic: no lease");
+        ScriptResult old = new ScriptResult(
+                3,
+                "why it ended right after its start\npanic: disk is gone\n",
+                "etcd.service: it ended right after its start");
+        assertThat(JournalExplainer.why(old)).isEqualTo("it ended right after its start: panic: disk is gone");
+        ScriptResult other = new ScriptResult(4, "flanneld.service\nwhy it ran before\npanic: no lease\n", "");
+        assertThat(JournalExplainer.why(other)).isEqualTo("flanneld.service: it ran before: panic: no lease");
     }
 
     @Test
     void a_flag_that_is_not_known_is_the_reason() {
-        assertThat(
-                        JournalExplainer.reason(
-                                List.of("flag provided but not defined: -max-learners", "Usage:")))
+        assertThat(JournalExplainer.reason(List.of("flag provided but not defined: -max-learners", "Usage:")))
                 .contains("flag provided but not defined: -max-learners");
     }
 
     @Test
     void ignores_log_lines_of_the_previous_process() {
-        String log =
-                """
-                why it ended right after its start
-                {"level":"info","msg":"closed etcd server"}
-                Starting etcd.service - etcd...
-                panic: oh
-                """;
-        assertThat(
-                        JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""))
-                                .evidence())
+        String log = """
+            why it ended right after its start
+            {"level":"info","msg":"closed etcd server"}
+            Starting etcd.service - etcd...
+            panic: oh
+            """;
+        assertThat(JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""))
+                        .evidence())
                 .containsExactly("Starting etcd.service - etcd...", "panic: oh");
     }
 
     @Test
     void a_failure_names_the_host_and_shows_the_last_lines() {
-        assertThat(
-                        JournalExplainer.failure(
-                                "n2",
-                                "etcd.service",
-                                new ScriptResult(
-                                        3, "why it ended right after its start\npanic: oh\n", "")))
-                .hasMessage(
-                        "etcd.service on n2 is not serving: it ended right after its start: panic: oh");
+        assertThat(JournalExplainer.failure(
+                        "n2",
+                        "etcd.service",
+                        new ScriptResult(3, "why it ended right after its start\npanic: oh\n", "")))
+                .hasMessage("etcd.service on n2 is not serving: it ended right after its start: panic: oh");
     }
 }

@@ -25,28 +25,22 @@ final class QuorumGuardTest {
     @Test
     void no_member_may_stop_while_another_is_down() {
         GuardVerdict verdict = QuorumGuard.judge(without(cluster(3, 1), "h3"), "h2");
-        assertThat(verdict)
-                .isInstanceOfSatisfying(
-                        GuardVerdict.Denied.class,
-                        denied -> {
-                            assertThat(denied.why())
-                                    .contains("h3", "1 of 3 voters", "2 are needed");
-                            assertThat(denied.help()).contains("h3");
-                        });
+        assertThat(verdict).isInstanceOfSatisfying(GuardVerdict.Denied.class, denied -> {
+            assertThat(denied.why()).contains("h3", "1 of 3 voters", "2 are needed");
+            assertThat(denied.help()).contains("h3");
+        });
     }
 
     @Test
     void a_member_that_is_already_down_may_stop() {
-        assertThat(QuorumGuard.judge(without(cluster(3, 1), "h3"), "h3"))
-                .isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.judge(without(cluster(3, 1), "h3"), "h3")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
     void no_rollback_on_a_member_whose_vote_is_needed() {
         ClusterState lone = without(without(cluster(3, 3), "h1"), "h2");
         assertThat(QuorumGuard.judgeRollback(lone, "h1")).isInstanceOf(GuardVerdict.Denied.class);
-        assertThat(QuorumGuard.judgeRollback(without(lone, "h3"), "h1"))
-                .isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.judgeRollback(without(lone, "h3"), "h1")).isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(QuorumGuard.judgeRollback(without(cluster(3, 3), "h1"), "h1"))
                 .isInstanceOf(GuardVerdict.Allowed.class);
     }
@@ -62,7 +56,8 @@ final class QuorumGuardTest {
 
     @Test
     void no_leadership_transfer_without_a_quorum_of_other_voters() {
-        assertThat(QuorumGuard.needsLeadershipTransfer(without(cluster(3, 1), "h3"), "h1")).isFalse();
+        assertThat(QuorumGuard.needsLeadershipTransfer(without(cluster(3, 1), "h3"), "h1"))
+                .isFalse();
         assertThat(QuorumGuard.needsLeadershipTransfer(cluster(2, 1), "h1")).isFalse();
         assertThat(QuorumGuard.needsLeadershipTransfer(cluster(1, 1), "h1")).isFalse();
         assertThat(QuorumGuard.needsLeadershipTransfer(cluster(3, 1), "h2")).isFalse();
@@ -72,14 +67,13 @@ final class QuorumGuardTest {
     void distinguishes_a_rebootstrapped_member_from_a_foreign_one() {
         List<MemberReport> seen = new ArrayList<>(cluster(3, 1).reports());
         MemberReport.Answered third = (MemberReport.Answered) seen.removeLast();
-        seen.add(
-                new MemberReport.Answered(
-                        third.host(),
-                        Otherwise.alone(third.status()),
-                        third.clusterVersion(),
-                        List.of(new ListedMember(3, "h3", List.of(), List.of(), false)),
-                        List.of(),
-                        Optional.empty()));
+        seen.add(new MemberReport.Answered(
+                third.host(),
+                Otherwise.alone(third.status()),
+                third.clusterVersion(),
+                List.of(new ListedMember(3, "h3", List.of(), List.of(), false)),
+                List.of(),
+                Optional.empty()));
         List<ClusterProblem> found = ClusterHealthCheck.findings(new ClusterState(seen, Map.of()));
         assertThat(ClusterProblem.seen(found)).startsWith("h3: lost its data");
         assertThat(ClusterProblem.help(found))
@@ -93,28 +87,27 @@ final class QuorumGuardTest {
         List<MemberReport> both = new ArrayList<>(cluster(3, 1).reports());
         MemberReport.Answered third = (MemberReport.Answered) both.removeLast();
         MemberStatus own = third.status();
-        both.add(
-                new MemberReport.Answered(
-                        third.host(),
-                        new MemberStatus(
-                                99,
-                                CLUSTER + 1,
-                                own.version(),
-                                99,
-                                own.raftTerm(),
-                                own.raftIndex(),
-                                own.raftApplied(),
-                                own.revision(),
-                                own.dbSize(),
-                                own.dbInUse(),
-                                false,
-                                List.of(),
-                                own.storage(),
-                                own.downgrade()),
-                        third.clusterVersion(),
+        both.add(new MemberReport.Answered(
+                third.host(),
+                new MemberStatus(
+                        99,
+                        CLUSTER + 1,
+                        own.version(),
+                        99,
+                        own.raftTerm(),
+                        own.raftIndex(),
+                        own.raftApplied(),
+                        own.revision(),
+                        own.dbSize(),
+                        own.dbInUse(),
+                        false,
                         List.of(),
-                        List.of(),
-                        Optional.empty()));
+                        own.storage(),
+                        own.downgrade()),
+                third.clusterVersion(),
+                List.of(),
+                List.of(),
+                Optional.empty()));
         assertThat(QuorumGuard.judge(new ClusterState(both, Map.of()), third.host()))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
@@ -135,12 +128,7 @@ final class QuorumGuardTest {
     void of_five_none_is_stopped_while_one_cannot_answer_a_read() {
         ClusterState five = cluster(5, 1);
         List<MemberReport> seen = new ArrayList<>(five.reports());
-        seen.set(
-                4,
-                unread(
-                        (MemberReport.Answered) seen.get(4),
-                        MemberReason.TIMEOUT,
-                        "no answer in time"));
+        seen.set(4, unread((MemberReport.Answered) seen.get(4), MemberReason.TIMEOUT, "no answer in time"));
         assertThat(QuorumGuard.judge(new ClusterState(seen, Map.of()), "h2"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
@@ -162,29 +150,22 @@ final class QuorumGuardTest {
         ClusterState three = cluster(3, 1);
         List<ListedMember> listed = new ArrayList<>(three.listed());
         listed.set(2, new ListedMember(3, "h3", List.of(), List.of(), true));
-        ClusterState state =
-                new ClusterState(
-                        three.reports().stream()
-                                .<MemberReport>map(s -> withList((MemberReport.Answered) s, listed))
-                                .toList(),
-                        Map.of());
+        ClusterState state = new ClusterState(
+                three.reports().stream()
+                        .<MemberReport>map(s -> withList((MemberReport.Answered) s, listed))
+                        .toList(),
+                Map.of());
         assertThat(QuorumGuard.judge(state, "h3")).isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(QuorumGuard.judge(state, "h2")).isInstanceOf(GuardVerdict.Denied.class);
     }
 
     @Test
     void no_member_may_stop_without_a_member_list() {
-        assertThat(
-                        QuorumGuard.judge(
-                                new ClusterState(
-                                        List.of(
-                                                new MemberReport.Silent(
-                                                        "h1",
-                                                        MemberReason.CONNECTION_REFUSED,
-                                                        "refused",
-                                                        "")),
-                                        Map.of()),
-                                "h1"))
+        assertThat(QuorumGuard.judge(
+                        new ClusterState(
+                                List.of(new MemberReport.Silent("h1", MemberReason.CONNECTION_REFUSED, "refused", "")),
+                                Map.of()),
+                        "h1"))
                 .isInstanceOf(GuardVerdict.Denied.class);
     }
 
@@ -196,7 +177,8 @@ final class QuorumGuardTest {
     @Test
     void an_auth_rejection_is_not_reported_as_a_lost_quorum() {
         assertThat(ClusterHealthCheck.serving(refused(MemberReason.TIMEOUT))).isPresent();
-        assertThat(ClusterHealthCheck.serving(refused(MemberReason.LOGIN_NEEDED))).isEmpty();
+        assertThat(ClusterHealthCheck.serving(refused(MemberReason.LOGIN_NEEDED)))
+                .isEmpty();
     }
 
     private static ClusterState refused(MemberReason reason) {
@@ -209,20 +191,13 @@ final class QuorumGuardTest {
 
     @Test
     void a_learner_alone_is_no_cluster() {
-        MemberReport.Answered first = (MemberReport.Answered) cluster(3, 1).reports().getFirst();
+        MemberReport.Answered first =
+                (MemberReport.Answered) cluster(3, 1).reports().getFirst();
         MemberStatus s = first.status();
         MemberStatus learner = Otherwise.status(s, s.leader() + 1, true);
-        ClusterState state =
-                new ClusterState(
-                        List.of(
-                                new MemberReport.Answered(
-                                        "h1",
-                                        learner,
-                                        "3.7.0",
-                                        List.of(),
-                                        List.of(),
-                                        Optional.empty())),
-                        Map.of());
+        ClusterState state = new ClusterState(
+                List.of(new MemberReport.Answered("h1", learner, "3.7.0", List.of(), List.of(), Optional.empty())),
+                Map.of());
         assertThat(ClusterProblem.seen(ClusterHealthCheck.findings(state)))
                 .isEqualTo("the cluster: no voting member is on a host of this play");
     }
@@ -230,9 +205,7 @@ final class QuorumGuardTest {
     @Test
     void nobody_is_stopped_while_the_data_of_one_is_damaged() {
         ClusterState state =
-                new ClusterState(
-                        Otherwise.alarmed(cluster(3, 1), new MemberAlarm(3, MemberAlarm.CORRUPT)),
-                        Map.of());
+                new ClusterState(Otherwise.alarmed(cluster(3, 1), new MemberAlarm(3, MemberAlarm.CORRUPT)), Map.of());
         assertThat(QuorumGuard.judge(state, "h2"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
@@ -244,28 +217,23 @@ final class QuorumGuardTest {
     void everything_that_is_wrong_is_found_at_once() {
         List<MemberReport> seen = Otherwise.alarmed(cluster(3, 1), new MemberAlarm(2, "NOSPACE"));
         seen.remove(2);
-        assertThat(
-                        ClusterProblem.seen(
-                                ClusterHealthCheck.findings(new ClusterState(seen, Map.of()))))
+        assertThat(ClusterProblem.seen(ClusterHealthCheck.findings(new ClusterState(seen, Map.of()))))
                 .contains("member h3", "not on any host of this play", "h2: alarm NOSPACE");
     }
 
     @Test
     void a_host_whose_member_was_removed_gets_a_new_one_only_when_no_downgrade_is_on() {
         assertThat(helpForStranger(cluster(3, 1)))
-                .isEqualTo(
-                        "exclude it with -l 'all:!h4', or add it as a member: etcd-replace-member.yml");
+                .isEqualTo("exclude it with -l 'all:!h4', or add it as a member: etcd-replace-member.yml");
         assertThat(helpForStranger(lowering()))
-                .isEqualTo(
-                        "exclude it with -l 'all:!h4', or once the downgrade is finished, or cancelled"
-                                + " with etcd-downgrade-cancel.yml, add it as a member: etcd-replace-member.yml");
+                .isEqualTo("exclude it with -l 'all:!h4', or once the downgrade is finished, or cancelled"
+                        + " with etcd-downgrade-cancel.yml, add it as a member: etcd-replace-member.yml");
     }
 
     @Test
     void a_member_with_damaged_data_is_replaced_only_when_no_downgrade_is_on() {
         MemberAlarm damage = new MemberAlarm(1, MemberAlarm.CORRUPT);
-        String replace =
-                "replace that member, because its data cannot be repaired: etcdctl member remove";
+        String replace = "replace that member, because its data cannot be repaired: etcdctl member remove";
         assertThat(helpForAlarm(cluster(3, 2), damage)).startsWith(replace);
         assertThat(helpForAlarm(lowering(), damage))
                 .startsWith("cancel the downgrade first: etcdctl downgrade cancel; then " + replace)
@@ -294,29 +262,17 @@ final class QuorumGuardTest {
 
     private static MemberReport enabled(MemberReport.Answered a, MemberStatus.Downgrade downgrade) {
         return new MemberReport.Answered(
-                a.host(),
-                a.status().with(downgrade),
-                a.clusterVersion(),
-                a.members(),
-                a.alarms(),
-                a.readFailure());
+                a.host(), a.status().with(downgrade), a.clusterVersion(), a.members(), a.alarms(), a.readFailure());
     }
 
     static ClusterState cluster(int members, long leader) {
-        List<ListedMember> listed =
-                LongStream.rangeClosed(1, members)
-                        .mapToObj(i -> new ListedMember(i, "h" + i, List.of(), List.of(), false))
-                        .toList();
+        List<ListedMember> listed = LongStream.rangeClosed(1, members)
+                .mapToObj(i -> new ListedMember(i, "h" + i, List.of(), List.of(), false))
+                .toList();
         return new ClusterState(
                 LongStream.rangeClosed(1, members)
-                        .<MemberReport>mapToObj(i ->
-                                new MemberReport.Answered(
-                                        "h" + i,
-                                        status(i, leader),
-                                        "3.7.0",
-                                        listed,
-                                        List.of(),
-                                        Optional.empty()))
+                        .<MemberReport>mapToObj(i -> new MemberReport.Answered(
+                                "h" + i, status(i, leader), "3.7.0", listed, List.of(), Optional.empty()))
                         .toList(),
                 Map.of());
     }
@@ -339,10 +295,8 @@ final class QuorumGuardTest {
                 Optional.of(new MemberStatus.Downgrade(false, "")));
     }
 
-    private static MemberReport.Answered withList(
-            MemberReport.Answered a, List<ListedMember> listed) {
-        return new MemberReport.Answered(
-                a.host(), a.status(), a.clusterVersion(), listed, a.alarms(), a.readFailure());
+    private static MemberReport.Answered withList(MemberReport.Answered a, List<ListedMember> listed) {
+        return new MemberReport.Answered(a.host(), a.status(), a.clusterVersion(), listed, a.alarms(), a.readFailure());
     }
 
     private static MemberReport unread(MemberReport.Answered a, MemberReason reason, String why) {
@@ -358,14 +312,10 @@ final class QuorumGuardTest {
     private static ClusterState without(ClusterState state, String host) {
         return new ClusterState(
                 state.reports().stream()
-                        .map(s ->
-                                s.host().equals(host)
-                                        ? new MemberReport.Silent(
-                                                host,
-                                                MemberReason.CONNECTION_REFUSED,
-                                                "connection refused",
-                                                "start it")
-                                        : s)
+                        .map(s -> s.host().equals(host)
+                                ? new MemberReport.Silent(
+                                        host, MemberReason.CONNECTION_REFUSED, "connection refused", "start it")
+                                : s)
                         .toList(),
                 Map.of());
     }

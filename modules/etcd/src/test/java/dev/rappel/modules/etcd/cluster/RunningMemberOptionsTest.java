@@ -12,21 +12,19 @@ import org.junit.jupiter.api.Test;
 /** Messages about a member that does not run. */
 final class RunningMemberOptionsTest {
     /** As 3.6.14 ended on the data of a 3.7. */
-    private static final String TOO_OLD =
-            """
-            Starting etcd.service - etcd...
-            {"level":"error","msg":"bootstrap failed","error":"version \\"3.7.0\\" is not supported"}
-            {"level":"fatal","msg":"discovery failed","error":"version \\"3.7.0\\" is not supported"}
-            etcd.service: Main process exited, code=exited, status=1/FAILURE
-            """;
+    private static final String TOO_OLD = """
+        Starting etcd.service - etcd...
+        {"level":"error","msg":"bootstrap failed","error":"version \\"3.7.0\\" is not supported"}
+        {"level":"fatal","msg":"discovery failed","error":"version \\"3.7.0\\" is not supported"}
+        etcd.service: Main process exited, code=exited, status=1/FAILURE
+        """;
 
     /** As a new member of 3.7.1 ended that was added while the downgrade to 3.6 was enabled. */
-    private static final String NO_ENTRY =
-            """
-            Starting etcd.service - etcd...
-            {"level":"fatal","msg":"discovery failed","error":"incompatible with current running cluster"}
-            etcd.service: Main process exited, code=exited, status=1/FAILURE
-            """;
+    private static final String NO_ENTRY = """
+        Starting etcd.service - etcd...
+        {"level":"fatal","msg":"discovery failed","error":"incompatible with current running cluster"}
+        etcd.service: Main process exited, code=exited, status=1/FAILURE
+        """;
 
     @Test
     void explains_a_member_that_cannot_join_during_a_downgrade() {
@@ -50,15 +48,13 @@ final class RunningMemberOptionsTest {
 
     @Test
     void explains_how_to_start_a_unit_that_hit_its_start_limit() {
-        String log =
-                """
-                Starting etcd.service - etcd...
-                {"level":"fatal","msg":"listen failed","error":"address in use"}
-                etcd.service: Start request repeated too quickly.
-                """;
+        String log = """
+            Starting etcd.service - etcd...
+            {"level":"fatal","msg":"listen failed","error":"address in use"}
+            etcd.service: Start request repeated too quickly.
+            """;
         assertThat(down("failed", log).help())
-                .contains(
-                        "systemctl status etcd", "systemctl reset-failed etcd && systemctl start");
+                .contains("systemctl status etcd", "systemctl reset-failed etcd && systemctl start");
     }
 
     @Test
@@ -78,26 +74,19 @@ final class RunningMemberOptionsTest {
     }
 
     private static Failure query(String show, String state, String log) {
-        LocalHost host =
-                new LocalHost() {
-                    @Override
-                    public ScriptResult run(Script script) throws InterruptedException {
-                        String before =
-                                """
-                                systemctl() { case $1 in show) %s ;; *) echo %s ;; esac; }
-                                journalctl() { cat <<'X'
-                                %sX
-                                }
-                                """
-                                        .formatted(show, state, log);
-                        return super.run(
-                                new Script(
-                                        before + script.text(),
-                                        script.parameters(),
-                                        script.environment(),
-                                        script.deadline()));
+        LocalHost host = new LocalHost() {
+            @Override
+            public ScriptResult run(Script script) throws InterruptedException {
+                String before = """
+                    systemctl() { case $1 in show) %s ;; *) echo %s ;; esac; }
+                    journalctl() { cat <<'X'
+                    %sX
                     }
-                };
+                    """.formatted(show, state, log);
+                return super.run(new Script(
+                        before + script.text(), script.parameters(), script.environment(), script.deadline()));
+            }
+        };
         return catchThrowableOfType(Failure.class, () -> RunningMemberOptions.of(host, "etcd"));
     }
 }

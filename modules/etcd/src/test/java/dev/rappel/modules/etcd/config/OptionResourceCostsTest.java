@@ -14,15 +14,13 @@ final class OptionResourceCostsTest {
 
     @Test
     void each_option_says_what_it_costs() {
-        assertThat(cost(5, "snapshot-count", "10000", ""))
-                .isEqualTo("up to 15000 changes stay in memory");
+        assertThat(cost(5, "snapshot-count", "10000", "")).isEqualTo("up to 15000 changes stay in memory");
         assertThat(cost(6, "snapshot-count", "10000", ""))
                 .isEqualTo("a snapshot on disk every 10000 changes, no memory");
         assertThat(cost(6, "quota-backend-bytes", "8000000000", ""))
                 .isEqualTo("the database may take 8 GB on disk, and as much memory to be fast");
         assertThat(cost(6, "quota-backend-bytes", "0", "")).contains("2.1 GB");
-        assertThat(cost(6, "quota-backend-bytes", "-1", ""))
-                .isEqualTo("the database may fill the disk");
+        assertThat(cost(6, "quota-backend-bytes", "-1", "")).isEqualTo("the database may fill the disk");
         assertThat(cost(6, "auto-compaction-retention", "8", "periodic"))
                 .isEqualTo("the changes of the last 8h stay on disk");
         assertThat(cost(6, "auto-compaction-retention", "1000", "revision"))

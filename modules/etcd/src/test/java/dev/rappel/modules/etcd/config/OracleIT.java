@@ -22,25 +22,19 @@ import org.junit.jupiter.api.Test;
 /** Checks every translated option of every minor version against the real binaries. */
 @Tag("modules")
 final class OracleIT {
-    private static final ProgressListener QUIET =
-            what ->
-                    new ProgressListener.Step() {
-                        @Override
-                        public void done() {}
+    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {
+        @Override
+        public void done() {}
 
-                        @Override
-                        public void done(String outcome) {}
-                    };
+        @Override
+        public void done(String outcome) {}
+    };
 
     /** Options that change how the others are read, or are not member settings. */
     private static final Set<String> SKIPPED = Set.of("config-file", "version", "feature-gates");
 
     private static final Set<String> AFTER_3_4_23 =
-            Set.of(
-                    "next-cluster-version-compatible",
-                    "listen-client-http-urls",
-                    "tls-min-version",
-                    "tls-max-version");
+            Set.of("next-cluster-version-compatible", "listen-client-http-urls", "tls-min-version", "tls-max-version");
 
     @Test
     void options_of_3_7_are_translated_to_3_6() throws Exception {
@@ -69,9 +63,10 @@ final class OracleIT {
     }
 
     /** Returns the options that the target rejects, with the reason. */
-    private static Map<String, String> refused(int from, int to, EtcdVersion version)
-            throws Exception {
-        Path etcd = ReleaseStore.ofThisUser().get(version, ReleaseArch.current(), QUIET).etcd();
+    private static Map<String, String> refused(int from, int to, EtcdVersion version) throws Exception {
+        Path etcd = ReleaseStore.ofThisUser()
+                .get(version, ReleaseArch.current(), QUIET)
+                .etcd();
         Map<String, String> refused = new TreeMap<>();
         MinorVersion before = new MinorVersion(3, from);
         int checked = 0;
@@ -81,24 +76,20 @@ final class OracleIT {
                 continue;
             }
             String given = "--" + flag.getKey() + "=" + value(flag.getValue());
-            ConfigTranslation done =
-                    ConfigTranslator.translate(
-                            MemberConfig.of(
-                                    new ConfigSources(
-                                            "etcd.service",
-                                            List.of(
-                                                    new ConfigSources.TextFile(
-                                                            "/etc/systemd/system/etcd.service",
-                                                            "[Service]\nExecStart=/b/etcd '"
-                                                                    + given
-                                                                    + "'\n")),
-                                            List.of(),
-                                            Map.of(),
-                                            Optional.empty(),
-                                            Map.of()),
-                                    before),
-                            before,
-                            new MinorVersion(3, to));
+            ConfigTranslation done = ConfigTranslator.translate(
+                    MemberConfig.of(
+                            new ConfigSources(
+                                    "etcd.service",
+                                    List.of(new ConfigSources.TextFile(
+                                            "/etc/systemd/system/etcd.service",
+                                            "[Service]\nExecStart=/b/etcd '" + given + "'\n")),
+                                    List.of(),
+                                    Map.of(),
+                                    Optional.empty(),
+                                    Map.of()),
+                            before),
+                    before,
+                    new MinorVersion(3, to));
             if (!done.refusals().isEmpty()) {
                 continue;
             }

@@ -17,10 +17,9 @@ final class TranslationRulesTest {
             KnownOptions before = KnownOptions.of(step.getFirst());
             KnownOptions after = KnownOptions.of(step.getLast());
             TranslationRules rules = TranslationRules.of(step.getFirst(), step.getLast());
-            assertThat(
-                            before.flags().keySet().stream()
-                                    .filter(f -> !after.knowsFlag(f) && !f.equals("feature-gates"))
-                                    .filter(f -> rules.option(f, "x").isEmpty()))
+            assertThat(before.flags().keySet().stream()
+                            .filter(f -> !after.knowsFlag(f) && !f.equals("feature-gates"))
+                            .filter(f -> rules.option(f, "x").isEmpty()))
                     .as("lost from " + step)
                     .isEmpty();
         }

@@ -23,10 +23,9 @@ import org.junit.jupiter.api.Test;
  * when it has reached its end, which takes every member.
  */
 final class CancelledTest {
-    private static final List<ListedMember> MEMBERS =
-            LongStream.rangeClosed(1, 3)
-                    .mapToObj(i -> new ListedMember(i, "h" + i, List.of(), List.of(), false))
-                    .toList();
+    private static final List<ListedMember> MEMBERS = LongStream.rangeClosed(1, 3)
+            .mapToObj(i -> new ListedMember(i, "h" + i, List.of(), List.of(), false))
+            .toList();
 
     @Test
     void one_of_three_may_be_dead() {
@@ -41,23 +40,21 @@ final class CancelledTest {
         assertThat(change(dead(1), dead(2), enabled(3)))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        blocked ->
-                                assertThat(blocked.why())
-                                        .contains("without a quorum", "h1, h2: etcd does not run"));
+                        blocked -> assertThat(blocked.why()).contains("without a quorum", "h1, h2: etcd does not run"));
     }
 
     @Test
     void it_is_done_once_every_member_runs_the_target() {
         assertThat(isDone(enabled(1, "3.6.14"), enabled(2, "3.6.14"), enabled(3, "3.6.14")))
                 .isTrue();
-        assertThat(isDone(enabled(1, "3.6.14"), enabled(2, "3.6.14"), enabled(3))).isFalse();
+        assertThat(isDone(enabled(1, "3.6.14"), enabled(2, "3.6.14"), enabled(3)))
+                .isFalse();
         assertThat(isDone(enabled(1, "3.6.14"), enabled(2, "3.6.14"), dead(3))).isFalse();
     }
 
     @Test
     void a_downgrade_that_3_5_does_not_report_counts_once_detected() {
-        ClusterState seen =
-                new ClusterState(List.of(quiet(1), quiet(2), quiet(3)), Map.of("h1", "etcd"));
+        ClusterState seen = new ClusterState(List.of(quiet(1), quiet(2), quiet(3)), Map.of("h1", "etcd"));
         MinorVersion target = new MinorVersion(3, 5);
         assertThat(DowngradeProgress.untilFinished(seen, target)).isEmpty();
         assertThat(DowngradeProgress.untilFinished(DowngradeStateQuery.withDowngradeEnabled(seen), target))
@@ -66,45 +63,23 @@ final class CancelledTest {
     }
 
     private static MemberReport quiet(int number) {
-        MemberStatus status =
-                new MemberStatus(
-                        number,
-                        99,
-                        "3.5.33",
-                        3,
-                        2,
-                        100,
-                        100,
-                        50,
-                        1,
-                        1,
-                        false,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty());
-        return new MemberReport.Answered(
-                "h" + number, status, "3.5.0", MEMBERS, List.of(), Optional.empty());
+        MemberStatus status = new MemberStatus(
+                number, 99, "3.5.33", 3, 2, 100, 100, 50, 1, 1, false, List.of(), Optional.empty(), Optional.empty());
+        return new MemberReport.Answered("h" + number, status, "3.5.0", MEMBERS, List.of(), Optional.empty());
     }
 
     private static boolean isDone(MemberReport... seen) {
-        return DowngradeProgress.isDone(
-                new ClusterState(List.of(seen), Map.of()), new MinorVersion(3, 6));
+        return DowngradeProgress.isDone(new ClusterState(List.of(seen), Map.of()), new MinorVersion(3, 6));
     }
 
     private static Change<ClusterState> change(MemberReport... seen) {
-        DowngradeArguments args =
-                new DowngradeArguments(
-                        Optional.empty(),
-                        DowngradeArguments.State.CANCELLED,
-                        Duration.ofSeconds(1),
-                        MemberAccess.DEFAULTS);
-        return new DowngradeModule()
-                .diff(new ClusterState(List.of(seen), Map.of()), ModuleCall.of(args));
+        DowngradeArguments args = new DowngradeArguments(
+                Optional.empty(), DowngradeArguments.State.CANCELLED, Duration.ofSeconds(1), MemberAccess.DEFAULTS);
+        return new DowngradeModule().diff(new ClusterState(List.of(seen), Map.of()), ModuleCall.of(args));
     }
 
     static MemberReport dead(int number) {
-        return new MemberReport.Silent(
-                "h" + number, MemberReason.NOT_RUNNING, "etcd does not run", "start it");
+        return new MemberReport.Silent("h" + number, MemberReason.NOT_RUNNING, "etcd does not run", "start it");
     }
 
     private static MemberReport enabled(int number) {
@@ -112,23 +87,21 @@ final class CancelledTest {
     }
 
     static MemberReport enabled(int number, String version) {
-        MemberStatus status =
-                new MemberStatus(
-                        number,
-                        99,
-                        version,
-                        3,
-                        2,
-                        100,
-                        100,
-                        50,
-                        1,
-                        1,
-                        false,
-                        List.of(),
-                        Optional.of("3.6.0"),
-                        Optional.of(new MemberStatus.Downgrade(true, "3.6.0")));
-        return new MemberReport.Answered(
-                "h" + number, status, "3.6.0", MEMBERS, List.of(), Optional.empty());
+        MemberStatus status = new MemberStatus(
+                number,
+                99,
+                version,
+                3,
+                2,
+                100,
+                100,
+                50,
+                1,
+                1,
+                false,
+                List.of(),
+                Optional.of("3.6.0"),
+                Optional.of(new MemberStatus.Downgrade(true, "3.6.0")));
+        return new MemberReport.Answered("h" + number, status, "3.6.0", MEMBERS, List.of(), Optional.empty());
     }
 }

@@ -7,16 +7,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class HostMembersTest {
-    private final HostMembers host =
-            HostMembers.parse(
-                    """
-                    member unit etcd-main.service active yes
-                    member unit etcd-events.service changing yes
-                    member unit etcd.service stopped no
-                    member pod etcd.service active yes
-                    affected data.mount
-                    affected etcd-events.service
-                    """);
+    private final HostMembers host = HostMembers.parse("""
+        member unit etcd-main.service active yes
+        member unit etcd-events.service changing yes
+        member unit etcd.service stopped no
+        member pod etcd.service active yes
+        affected data.mount
+        affected etcd-events.service
+        """);
 
     private List<String> affectedBy(Disruption.Target target) {
         return host.affectedBy(List.of(target)).stream()
@@ -26,21 +24,18 @@ final class HostMembersTest {
 
     @Test
     void a_unit_takes_down_the_members_that_depend_on_it() {
-        assertThat(affectedBy(new Disruption.Unit("data.mount")))
-                .containsExactly("UNIT etcd-events.service");
+        assertThat(affectedBy(new Disruption.Unit("data.mount"))).containsExactly("UNIT etcd-events.service");
     }
 
     @Test
     void the_host_takes_down_every_running_member() {
         assertThat(affectedBy(new Disruption.WholeHost()))
-                .containsExactly(
-                        "UNIT etcd-main.service", "UNIT etcd-events.service", "POD etcd.service");
+                .containsExactly("UNIT etcd-main.service", "UNIT etcd-events.service", "POD etcd.service");
     }
 
     @Test
     void only_its_own_container_takes_down_a_static_pod() {
-        assertThat(affectedBy(new Disruption.Container("etcd")))
-                .containsExactly("POD etcd.service");
+        assertThat(affectedBy(new Disruption.Container("etcd"))).containsExactly("POD etcd.service");
         assertThat(affectedBy(new Disruption.Container("kube-apiserver"))).isEmpty();
     }
 }

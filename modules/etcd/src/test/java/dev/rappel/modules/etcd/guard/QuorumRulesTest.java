@@ -21,49 +21,45 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class QuorumRulesTest {
-    private static final ServiceMember.Situation SERIAL =
-            ServiceMember.Situation.live(ServiceMember.Purpose.ACT, true);
+    private static final ServiceMember.Situation SERIAL = ServiceMember.Situation.live(ServiceMember.Purpose.ACT, true);
     private static final ServiceMember.Situation PARALLEL =
             ServiceMember.Situation.live(ServiceMember.Purpose.ACT, false);
 
     /** Voters h1, h2, … with ids 1, 2, …, of which the first {@code healthy} answer; h2 leads. */
     private static ClusterState cluster(int voters, int healthy) {
-        List<ListedMember> listed =
-                IntStream.rangeClosed(1, voters)
-                        .mapToObj(id -> new ListedMember(id, "h" + id, List.of(), List.of(), false))
-                        .toList();
+        List<ListedMember> listed = IntStream.rangeClosed(1, voters)
+                .mapToObj(id -> new ListedMember(id, "h" + id, List.of(), List.of(), false))
+                .toList();
         return new ClusterState(
                 IntStream.rangeClosed(1, healthy)
-                        .<MemberReport>mapToObj(id ->
-                                new MemberReport.Answered(
-                                        "h" + id,
-                                        new MemberStatus(
-                                                id,
-                                                9,
-                                                "3.6.14",
-                                                Math.min(2, voters),
-                                                1,
-                                                1,
-                                                1,
-                                                1,
-                                                1,
-                                                1,
-                                                false,
-                                                List.of(),
-                                                Optional.empty(),
-                                                Optional.empty()),
-                                        "3.6.0",
-                                        listed,
+                        .<MemberReport>mapToObj(id -> new MemberReport.Answered(
+                                "h" + id,
+                                new MemberStatus(
+                                        id,
+                                        9,
+                                        "3.6.14",
+                                        Math.min(2, voters),
+                                        1,
+                                        1,
+                                        1,
+                                        1,
+                                        1,
+                                        1,
+                                        false,
                                         List.of(),
-                                        Optional.empty()))
+                                        Optional.empty(),
+                                        Optional.empty()),
+                                "3.6.0",
+                                listed,
+                                List.of(),
+                                Optional.empty()))
                         .toList(),
                 Map.of());
     }
 
     private static String outcome(GuardVerdict verdict) {
         return switch (verdict) {
-            case GuardVerdict.Allowed allowed ->
-                    allowed.warnings().isEmpty() ? "allowed" : "warned";
+            case GuardVerdict.Allowed allowed -> allowed.warnings().isEmpty() ? "allowed" : "warned";
             case GuardVerdict.Denied denied -> denied.reason().name();
         };
     }
@@ -83,27 +79,17 @@ final class QuorumRulesTest {
         "5, 5, 2, 0, TOO_FEW_MEMBERS",
         "5, 4, 1, 0, PEERS_UNHEALTHY"
     })
-    void a_quorum_of_healthy_voters_must_remain(
-            int voters, int healthy, int stopped, int started, String expected) {
-        Set<Long> stoppedIds =
-                LongStream.range(2, 2L + stopped).boxed().collect(Collectors.toSet());
+    void a_quorum_of_healthy_voters_must_remain(int voters, int healthy, int stopped, int started, String expected) {
+        Set<Long> stoppedIds = LongStream.range(2, 2L + stopped).boxed().collect(Collectors.toSet());
 
-        assertThat(
-                        outcome(
-                                QuorumRules.judge(
-                                        cluster(voters, healthy),
-                                        "h1",
-                                        Optional.of(1L),
-                                        stoppedIds,
-                                        started)))
+        assertThat(outcome(QuorumRules.judge(cluster(voters, healthy), "h1", Optional.of(1L), stoppedIds, started)))
                 .isEqualTo(expected);
     }
 
     @Test
     void the_leader_transfers_leadership_first() {
         GuardVerdict.Denied verdict =
-                (GuardVerdict.Denied)
-                        QuorumRules.judge(cluster(3, 3), "h2", Optional.of(2L), Set.of(), 0);
+                (GuardVerdict.Denied) QuorumRules.judge(cluster(3, 3), "h2", Optional.of(2L), Set.of(), 0);
 
         assertThat(verdict.reason()).isEqualTo(GuardVerdict.Reason.LEADER);
         assertThat(verdict.remedy()).get().matches(LeadershipTransfer::is);
@@ -120,23 +106,11 @@ final class QuorumRulesTest {
         PeerCensus running = new PeerCensus(List.of("h2", "h3"), List.of(), List.of());
 
         assertThat(outcome(QuorumRules.judgeBlind(running, SERIAL, "", ""))).isEqualTo("warned");
-        assertThat(outcome(QuorumRules.judgeBlind(running, PARALLEL, "", "")))
-                .isEqualTo("UNKNOWN_STATE");
-        assertThat(
-                        outcome(
-                                QuorumRules.judgeBlind(
-                                        new PeerCensus(List.of("h2"), List.of(), List.of("h3")),
-                                        SERIAL,
-                                        "",
-                                        "")))
+        assertThat(outcome(QuorumRules.judgeBlind(running, PARALLEL, "", ""))).isEqualTo("UNKNOWN_STATE");
+        assertThat(outcome(QuorumRules.judgeBlind(
+                        new PeerCensus(List.of("h2"), List.of(), List.of("h3")), SERIAL, "", "")))
                 .isEqualTo("PEERS_UNHEALTHY");
-        assertThat(
-                        outcome(
-                                QuorumRules.judgeBlind(
-                                        new PeerCensus(List.of("h2"), List.of(), List.of()),
-                                        SERIAL,
-                                        "",
-                                        "")))
+        assertThat(outcome(QuorumRules.judgeBlind(new PeerCensus(List.of("h2"), List.of(), List.of()), SERIAL, "", "")))
                 .isEqualTo("TOO_FEW_MEMBERS");
     }
 

@@ -23,8 +23,7 @@ final class ArrivalAt34Test {
     @Test
     void right_after_the_first_start_the_cluster_itself_is_still_at_3_5() {
         assertThat(missing(Moment.FIRST_JUST_STARTED))
-                .isEqualTo(
-                        "h1, h2, h3: it reports cluster version 3.5.0; h2, h3: it runs 3.5.33, not 3.4.45");
+                .isEqualTo("h1, h2, h3: it reports cluster version 3.5.0; h2, h3: it runs 3.5.33, not 3.4.45");
     }
 
     /** One member of three is enough for that, seconds after its start. */
@@ -38,31 +37,19 @@ final class ArrivalAt34Test {
     @ParameterizedTest
     @EnumSource(
             value = Moment.class,
-            names = {
-                "LAST_JUST_STARTED",
-                "FINISHED",
-                "RESTARTED_WITH_SWITCH",
-                "SNAPSHOTS_WRITTEN",
-                "SWITCH_REMOVED"
-            })
+            names = {"LAST_JUST_STARTED", "FINISHED", "RESTARTED_WITH_SWITCH", "SNAPSHOTS_WRITTEN", "SWITCH_REMOVED"})
     void with_three_servers_of_3_4_it_is_finished_and_stays_so(Moment moment) {
         assertThat(missing(moment)).isEmpty();
-        assertThat(
-                        MemberVersionCheck.others(
-                                Trace34.at(moment).cluster(),
-                                "3404ab0e6e2bb89,452204f3ffd6b15,8b1cf3e9498a1b00"))
+        assertThat(MemberVersionCheck.others(
+                        Trace34.at(moment).cluster(), "3404ab0e6e2bb89,452204f3ffd6b15,8b1cf3e9498a1b00"))
                 .isEmpty();
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = Moment.class,
-            names = "STARTED_WITHOUT_SWITCH",
-            mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(value = Moment.class, names = "STARTED_WITHOUT_SWITCH", mode = EnumSource.Mode.EXCLUDE)
     void a_3_4_and_a_3_5_make_the_same_hash_of_the_same_data(Moment moment) {
-        assertThat(
-                        DataComparison.differences(
-                                CLUSTER, Trace34.HOSTS, Trace34.at(moment).hashes(), 21))
+        assertThat(DataComparison.differences(
+                        CLUSTER, Trace34.HOSTS, Trace34.at(moment).hashes(), 21))
                 .isEmpty();
     }
 
@@ -70,9 +57,7 @@ final class ArrivalAt34Test {
     void a_member_with_other_data_is_named() {
         List<DataHash> hashes = new ArrayList<>(Trace34.at(Moment.FINISHED).hashes());
         hashes.set(1, Trace34.at(Moment.SWITCH_REMOVED).hashes().get(1));
-        assertThat(
-                        ClusterProblem.seen(
-                                DataComparison.differences(CLUSTER, Trace34.HOSTS, hashes, 21)))
+        assertThat(ClusterProblem.seen(DataComparison.differences(CLUSTER, Trace34.HOSTS, hashes, 21)))
                 .isEqualTo("h2: its data differs from that of h1 at revision 21");
     }
 
@@ -93,14 +78,13 @@ final class ArrivalAt34Test {
                     assertThat(f.who()).isEqualTo("h1");
                     assertThat(f.help()).contains("etcdctl member remove");
                 });
-        assertThat(
-                        DataComparison.differences(
-                                CLUSTER, Trace34.HOSTS.subList(0, 2), hashes.subList(0, 2), 21))
+        assertThat(DataComparison.differences(CLUSTER, Trace34.HOSTS.subList(0, 2), hashes.subList(0, 2), 21))
                 .singleElement()
                 .satisfies(f -> assertThat(f.help()).startsWith("find out which member is right"));
     }
 
     private static String missing(Moment moment) {
-        return ClusterProblem.seen(MemberVersionCheck.findings(Trace34.at(moment).cluster(), LAST));
+        return ClusterProblem.seen(
+                MemberVersionCheck.findings(Trace34.at(moment).cluster(), LAST));
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.modules.etcd.UnitHere;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.testkit.Rounds;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -42,7 +42,9 @@ final class ExpiredCertificateTest {
     private static final X500Principal AUTHORITY = new X500Principal("CN=authority");
     private static final X500Principal MEMBER = new X500Principal("CN=127.0.0.1");
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
+
     private Path folder;
     private KeyPair own;
     private X509Certificate expired;
@@ -58,19 +60,17 @@ final class ExpiredCertificateTest {
         written("ca.pem", certificate(AUTHORITY, authority, authority, Duration.ofDays(1)));
     }
 
-    private static X509Certificate certificate(
-            X500Principal name, KeyPair of, KeyPair by, Duration left) throws Exception {
+    private static X509Certificate certificate(X500Principal name, KeyPair of, KeyPair by, Duration left)
+            throws Exception {
         Instant end = Instant.now().plus(left);
-        var builder =
-                new JcaX509v3CertificateBuilder(
-                        AUTHORITY,
-                        BigInteger.ONE,
-                        Date.from(end.minus(Duration.ofDays(9))),
-                        Date.from(end),
-                        name,
-                        of.getPublic());
-        builder.addExtension(
-                Extension.basicConstraints, true, new BasicConstraints(name.equals(AUTHORITY)));
+        var builder = new JcaX509v3CertificateBuilder(
+                AUTHORITY,
+                BigInteger.ONE,
+                Date.from(end.minus(Duration.ofDays(9))),
+                Date.from(end),
+                name,
+                of.getPublic());
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(name.equals(AUTHORITY)));
         var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(by.getPrivate());
         return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     }
@@ -78,24 +78,21 @@ final class ExpiredCertificateTest {
     private void written(String name, X509Certificate certificate) throws Exception {
         String text = Base64.getMimeEncoder().encodeToString(certificate.getEncoded());
         Files.writeString(
-                folder.resolve(name),
-                "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
+                folder.resolve(name), "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
     }
 
     private String health(int port, Optional<Path> cacert) throws Exception {
-        Map<String, String> environment =
-                Map.of(
-                        "ETCD_LISTEN_CLIENT_URLS", "https://127.0.0.1:" + port,
-                        "ETCD_CERT_FILE", folder + "/member.pem");
-        MemberAccess access =
-                new MemberAccess(
-                        "etcd",
-                        Optional.empty(),
-                        cacert,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+        Map<String, String> environment = Map.of(
+                "ETCD_LISTEN_CLIENT_URLS", "https://127.0.0.1:" + port,
+                "ETCD_CERT_FILE", folder + "/member.pem");
+        MemberAccess access = new MemberAccess(
+                "etcd",
+                Optional.empty(),
+                cacert,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         HealthArguments args = new HealthArguments(Duration.ZERO, false, false, false, access);
         try (UnitHere host = new UnitHere(folder, environment)) {
             return Rounds.diff(host, new HealthModule(), ModuleCall.of(args))
@@ -106,31 +103,20 @@ final class ExpiredCertificateTest {
     }
 
     @Test
-    void where_the_member_itself_tells_whom_to_trust_its_date_counts_all_the_same()
-            throws Exception {
+    void where_the_member_itself_tells_whom_to_trust_its_date_counts_all_the_same() throws Exception {
         assertThat(health(1, Optional.empty())).contains("member.pem expired on", "renew it");
     }
 
     @Test
     void expired_and_expiring_certificates_are_listed() throws Exception {
         Map<String, String> environment =
-                Map.of(
-                        "ETCD_PEER_CERT_FILE",
-                        folder + "/member.pem",
-                        "ETCD_PEER_TRUSTED_CA_FILE",
-                        "ca.pem");
+                Map.of("ETCD_PEER_CERT_FILE", folder + "/member.pem", "ETCD_PEER_TRUSTED_CA_FILE", "ca.pem");
         try (UnitHere host = new UnitHere(folder, environment)) {
-            assertThat(
-                            CertificateExpiryCheck.expiring(
-                                    host, MemberAccess.DEFAULTS, Duration.ofDays(30)))
+            assertThat(CertificateExpiryCheck.expiring(host, MemberAccess.DEFAULTS, Duration.ofDays(30)))
                     .satisfiesExactly(
-                            own ->
-                                    assertThat(own)
-                                            .contains("member.pem expired at", "CN=127.0.0.1"),
+                            own -> assertThat(own).contains("member.pem expired at", "CN=127.0.0.1"),
                             authority -> assertThat(authority).contains("ca.pem expires at"));
-            assertThat(
-                            CertificateExpiryCheck.expiring(
-                                    host, MemberAccess.DEFAULTS, Duration.ofHours(1)))
+            assertThat(CertificateExpiryCheck.expiring(host, MemberAccess.DEFAULTS, Duration.ofHours(1)))
                     .singleElement()
                     .satisfies(own -> assertThat(own).contains("member.pem"));
         }
@@ -145,14 +131,11 @@ final class ExpiredCertificateTest {
         identity.init(store, new char[0]);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(identity.getKeyManagers(), null, null);
-        try (SSLServerSocket member =
-                (SSLServerSocket)
-                        tls.getServerSocketFactory()
-                                .createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+        try (SSLServerSocket member = (SSLServerSocket)
+                tls.getServerSocketFactory().createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> greet(member));
             assertThat(health(member.getLocalPort(), Optional.of(folder.resolve("ca.pem"))))
-                    .contains(
-                            "the member's certificate has expired", "renew the member's cert-file");
+                    .contains("the member's certificate has expired", "renew the member's cert-file");
         }
     }
 

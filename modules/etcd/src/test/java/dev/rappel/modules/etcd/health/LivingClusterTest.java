@@ -37,8 +37,7 @@ final class LivingClusterTest {
 
         assertThat(verify.diff(state, before(10_000))).isInstanceOf(Change.None.class);
         assertThat(verify.message(state, before(10_000)).map(Module.Message::value))
-                .hasValueSatisfying(
-                        text -> assertThat(text.toString()).contains("9990 keys, down from 10000"));
+                .hasValueSatisfying(text -> assertThat(text.toString()).contains("9990 keys, down from 10000"));
         assertThat(verify.message(state, before(9_990))).isEmpty();
     }
 
@@ -48,8 +47,7 @@ final class LivingClusterTest {
 
         data.checkNoWritesLost(41);
         assertThatThrownBy(() -> data.checkNoWritesLost(42))
-                .hasMessage(
-                        "writes are lost: the cluster: its data is at revision 41, but was at 42");
+                .hasMessage("writes are lost: the cluster: its data is at revision 41, but was at 42");
     }
 
     @Test
@@ -60,7 +58,8 @@ final class LivingClusterTest {
         seen.add(last.with(Otherwise.status(last.status(), 0, false)));
 
         assertThat(ClusterHealthCheck.isElecting(state)).isFalse();
-        assertThat(ClusterHealthCheck.isElecting(new ClusterState(seen, Map.of()))).isTrue();
+        assertThat(ClusterHealthCheck.isElecting(new ClusterState(seen, Map.of())))
+                .isTrue();
     }
 
     @Test
@@ -69,9 +68,7 @@ final class LivingClusterTest {
 
         assertThat(HealthModule.findings(state, health(true))).isEmpty();
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
-                .isEqualTo(
-                        "the cluster: still serving, 2 of 3 voters are healthy;"
-                                + " h1: etcd is not running on h1");
+                .isEqualTo("the cluster: still serving, 2 of 3 voters are healthy;" + " h1: etcd is not running on h1");
     }
 
     /** A member that answers, but knows no leader, nor who has a vote. */
@@ -80,27 +77,22 @@ final class LivingClusterTest {
         ClusterState two = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
         MemberReport.Answered last = two.on("h3").orElseThrow();
         MemberStatus alone = Otherwise.status(last.status(), 0, false);
-        ClusterState state =
-                new ClusterState(
-                        List.of(
-                                new MemberReport.Silent("h1", MemberReason.NOT_RUNNING, "away", ""),
-                                new MemberReport.Silent("h2", MemberReason.NOT_RUNNING, "away", ""),
-                                new MemberReport.Answered(
-                                        "h3",
-                                        alone,
-                                        last.clusterVersion(),
-                                        List.of(),
-                                        List.of(),
-                                        Optional.of(
-                                                new MemberReport.ReadFailure(
-                                                        MemberReason.TIMEOUT,
-                                                        "no answer in time")))),
-                        two.units());
+        ClusterState state = new ClusterState(
+                List.of(
+                        new MemberReport.Silent("h1", MemberReason.NOT_RUNNING, "away", ""),
+                        new MemberReport.Silent("h2", MemberReason.NOT_RUNNING, "away", ""),
+                        new MemberReport.Answered(
+                                "h3",
+                                alone,
+                                last.clusterVersion(),
+                                List.of(),
+                                List.of(),
+                                Optional.of(new MemberReport.ReadFailure(MemberReason.TIMEOUT, "no answer in time")))),
+                two.units());
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
-                .startsWith(
-                        "the cluster: the quorum is lost, and the cluster serves no requests, 0"
-                                + " of 3 voters are healthy; h1, h2: away");
+                .startsWith("the cluster: the quorum is lost, and the cluster serves no requests, 0"
+                        + " of 3 voters are healthy; h1, h2: away");
     }
 
     /** As with -l 'etcd:!dead': then a downgrade can be called off before it is replaced. */
@@ -112,14 +104,12 @@ final class LivingClusterTest {
         assertThat(HealthModule.findings(others, health(true))).isEmpty();
         List<ClusterProblem> found = HealthModule.findings(others, health(false));
         assertThat(ClusterProblem.seen(found)).contains("not on any host of this play");
-        assertThat(ClusterProblem.help(found))
-                .contains("permanently lost: etcd-replace-member.yml -e etcd_remove=");
+        assertThat(ClusterProblem.help(found)).contains("permanently lost: etcd-replace-member.yml -e etcd_remove=");
     }
 
     @Test
     void a_member_that_does_not_answer_is_known_not_to_lead() {
-        Value.MapValue facts =
-                new MemberFactsModule().facts(new MemberFactsModule.State(Optional.empty(), ""));
+        Value.MapValue facts = new MemberFactsModule().facts(new MemberFactsModule.State(Optional.empty(), ""));
 
         assertThat(facts.fields())
                 .containsOnlyKeys("etcd.answers", "etcd.is_leader")
@@ -129,8 +119,7 @@ final class LivingClusterTest {
     @Test
     void an_alarm_blocks_only_those_who_do_not_come_to_cure_it() {
         ClusterState state = alarmed("NOSPACE");
-        HealthArguments cure =
-                new HealthArguments(Duration.ZERO, false, true, false, MemberAccess.DEFAULTS);
+        HealthArguments cure = new HealthArguments(Duration.ZERO, false, true, false, MemberAccess.DEFAULTS);
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
                 .contains("alarm NOSPACE");
@@ -141,8 +130,7 @@ final class LivingClusterTest {
 
     @Test
     void damaged_data_blocks_everyone_and_its_alarm_is_not_just_disarmed() {
-        HealthArguments cure =
-                new HealthArguments(Duration.ZERO, true, true, false, MemberAccess.DEFAULTS);
+        HealthArguments cure = new HealthArguments(Duration.ZERO, true, true, false, MemberAccess.DEFAULTS);
 
         assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure))
                 .extracting(ClusterProblem::who)
@@ -169,14 +157,13 @@ final class LivingClusterTest {
     }
 
     private static ModuleCall<VerifyArguments> before(long keys) {
-        return ModuleCall.of(
-                new VerifyArguments(
-                        VersionNumber.parse("3.6.14").orElseThrow(),
-                        0,
-                        keys,
-                        Optional.empty(),
-                        Duration.ZERO,
-                        Duration.ZERO,
-                        MemberAccess.DEFAULTS));
+        return ModuleCall.of(new VerifyArguments(
+                VersionNumber.parse("3.6.14").orElseThrow(),
+                0,
+                keys,
+                Optional.empty(),
+                Duration.ZERO,
+                Duration.ZERO,
+                MemberAccess.DEFAULTS));
     }
 }

@@ -13,14 +13,14 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.testkit.LocalHost;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.modules.etcd.host.binary.BinaryArguments;
 import dev.rappel.modules.etcd.host.binary.BinaryModule;
 import dev.rappel.modules.etcd.host.binary.BinaryState;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,12 +40,11 @@ public final class InstallationLayoutTest {
     private static final String NEW = "3.6.14";
 
     /** Stand-ins that print a version. Discovery only checks for "ELF" after the first byte. */
-    private static final String FUNCTIONS =
-            """
-            binary() { mkdir -p "${1%/*}"; printf '#ELF\\necho "%s version: %s"\\n' "$2" "$3" > "$1"; chmod 755 "$1"; }
-            release() { for n in $tools; do binary "$1/$n" $n "$2"; done; }
-            links() { mkdir -p bin; for n in $tools; do ln -s "$1$n$2" bin/$n; done; }
-            """;
+    private static final String FUNCTIONS = """
+        binary() { mkdir -p "${1%/*}"; printf '#ELF\\necho "%s version: %s"\\n' "$2" "$3" > "$1"; chmod 755 "$1"; }
+        release() { for n in $tools; do binary "$1/$n" $n "$2"; done; }
+        links() { mkdir -p bin; for n in $tools; do ln -s "$1$n$2" bin/$n; done; }
+        """;
 
     /** How {@code $old} is installed; {@code $new} is the version that will replace it. */
     enum Layout {
@@ -53,20 +52,15 @@ public final class InstallationLayoutTest {
         VERSIONED_DIRECTORY("etcd-3", "release etcd-3 $old"),
         LINKS_WITHOUT_VERSION("bin", "release opt $old; links ../opt/"),
         LINKS_INTO_VERSIONED_DIRECTORY("bin", "release v$old $old; links $PWD/v$old/"),
-        LINKS_INTO_PREPARED_DIRECTORY(
-                "bin", "release v$old $old; release v$new $new; links ../v$old/"),
-        LINKS_TO_VERSIONED_FILES(
-                "bin", "for n in $tools; do binary bin/$n-$old $n $old; done; links '' -$old"),
-        LINKS_TO_KEPT_NAMES(
-                "bin", "for n in $tools; do binary bin/$n.$old $n $old; done; links '' .$old"),
+        LINKS_INTO_PREPARED_DIRECTORY("bin", "release v$old $old; release v$new $new; links ../v$old/"),
+        LINKS_TO_VERSIONED_FILES("bin", "for n in $tools; do binary bin/$n-$old $n $old; done; links '' -$old"),
+        LINKS_TO_KEPT_NAMES("bin", "for n in $tools; do binary bin/$n.$old $n $old; done; links '' .$old"),
         CURRENT("current", "release v$old $old; ln -s v$old current"),
         CURRENT_PREPARED("current", "release v$old $old; release v$new $new; ln -s v$old current"),
         CURRENT_WITH_SUBDIRECTORIES("current/bin", "release v$old/bin $old; ln -s v$old current"),
-        LINKS_THROUGH_CURRENT(
-                "bin", "release v$old $old; ln -s v$old current; links $PWD/current/"),
+        LINKS_THROUGH_CURRENT("bin", "release v$old $old; ln -s v$old current; links $PWD/current/"),
         LINKS_THROUGH_CURRENT_PREPARED(
-                "bin",
-                "release v$old $old; release v$new $new; ln -s $PWD/v$old current; links ../current/"),
+                "bin", "release v$old $old; release v$new $new; ln -s $PWD/v$old current; links ../current/"),
         ONLY_ETCD_THROUGH_CURRENT(
                 "bin",
                 "release bin $old; mkdir v$old; mv bin/etcd v$old; ln -s v$old current; ln -s ../current/etcd bin");
@@ -85,41 +79,32 @@ public final class InstallationLayoutTest {
         @Override
         public ScriptResult run(Script script) throws InterruptedException {
             String systemctl =
-                    "systemctl() { printf '%%s\\n' LoadState=loaded 'ExecStart={ path=%s/etcd }'; }\n"
-                            .formatted(bin);
-            return super.run(
-                    new Script(
-                            systemctl + relocate(script.text()),
-                            script.parameters().stream()
-                                    .map(p ->
-                                            p instanceof Value.Text(String text)
-                                                    ? new Value.Text(relocate(text))
-                                                    : p)
-                                    .toList(),
-                            script.environment(),
-                            script.deadline()));
+                    "systemctl() { printf '%%s\\n' LoadState=loaded 'ExecStart={ path=%s/etcd }'; }\n".formatted(bin);
+            return super.run(new Script(
+                    systemctl + relocate(script.text()),
+                    script.parameters().stream()
+                            .map(p -> p instanceof Value.Text(String text) ? new Value.Text(relocate(text)) : p)
+                            .toList(),
+                    script.environment(),
+                    script.deadline()));
         }
 
         @Override
         public void upload(Upload upload) throws InterruptedException {
-            super.upload(
-                    new Upload(
-                            upload.content(),
-                            relocate(upload.target()),
-                            upload.mode(),
-                            Optional.empty()));
+            super.upload(new Upload(upload.content(), relocate(upload.target()), upload.mode(), Optional.empty()));
         }
 
         private String relocate(String text) {
-            return text.replace("/var/lib/rappel", root + "/state")
-                    .replace("/run/rappel", root + "/run");
+            return text.replace("/var/lib/rappel", root + "/state").replace("/run/rappel", root + "/run");
         }
     }
 
     private final Host host = new Host();
-    private final BinaryModule module =
-            new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
-    @TempDir private Path root;
+    private final BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
+
+    @TempDir
+    private Path root;
+
     private Path bin = Path.of("");
 
     @ParameterizedTest
@@ -145,7 +130,8 @@ public final class InstallationLayoutTest {
         ModuleCall<BinaryArguments> call = change(NEW);
         BinaryState before = Rounds.observe(host, module, call);
         var change = (Change.Some<BinaryState>) module.diff(before, call);
-        List<Step> steps = change.acts().stream().flatMap(act -> act.steps().stream()).toList();
+        List<Step> steps =
+                change.acts().stream().flatMap(act -> act.steps().stream()).toList();
         for (int done = change.acts().getFirst().steps().size(); done <= steps.size(); done++) {
             MemberScripts.all(host, "a step failed", steps.subList(0, done));
             Rounds.undo(host, module.undo(before, call, change));
@@ -177,8 +163,7 @@ public final class InstallationLayoutTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FILES", "CURRENT", "CURRENT_PREPARED", "LINKS_THROUGH_CURRENT"})
-    void an_upgrade_installs_a_missing_etcdutl_and_its_rollback_removes_it(Layout layout)
-            throws Exception {
+    void an_upgrade_installs_a_missing_etcdutl_and_its_rollback_removes_it(Layout layout) throws Exception {
         install(layout, "3.5.36", NEW, "etcd etcdctl");
         Undo undo = Rounds.run(host, module, change(NEW)).undo();
         assertThat(versions()).containsExactly(NEW, NEW, NEW);
@@ -207,26 +192,19 @@ public final class InstallationLayoutTest {
     }
 
     private List<String> versions() throws Exception {
-        return shell(
-                        "for n in etcd etcdctl etcdutl; do [ ! -e %1$s/$n ] || sh %1$s/$n; done"
-                                .formatted(bin))
+        return shell("for n in etcd etcdctl etcdutl; do [ ! -e %1$s/$n ] || sh %1$s/$n; done".formatted(bin))
                 .lines()
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))
                 .toList();
     }
 
     private String links() throws Exception {
-        return shell(
-                "for f in current bin/etcd bin/etcdctl bin/etcdutl; do readlink $f || echo -; done");
+        return shell("for f in current bin/etcd bin/etcdctl bin/etcdutl; do readlink $f || echo -; done");
     }
 
     private String shell(String script) throws Exception {
-        ScriptResult result =
-                new LocalHost()
-                        .run(
-                                Script.of(
-                                        "set -e; cd " + root + "\n" + FUNCTIONS + script,
-                                        Duration.ofSeconds(30)));
+        ScriptResult result = new LocalHost()
+                .run(Script.of("set -e; cd " + root + "\n" + FUNCTIONS + script, Duration.ofSeconds(30)));
         assertThat(result.ok()).as(result.err()).isTrue();
         return result.out();
     }
@@ -234,19 +212,15 @@ public final class InstallationLayoutTest {
     private ModuleCall<BinaryArguments> change(String version) throws Exception {
         String name = "etcd-v" + version + "-linux-amd64";
         // Reproducible, so that the cache of unpacked releases does not grow with each test.
-        var _ =
-                shell(
-                        "tools='etcd etcdctl etcdutl'; release %1$s %2$s; tar --sort=name --mtime=@0 -czf %1$s.tar.gz %1$s"
-                                .formatted(name, version));
+        var _ = shell(
+                "tools='etcd etcdctl etcdutl'; release %1$s %2$s; tar --sort=name --mtime=@0 -czf %1$s.tar.gz %1$s"
+                        .formatted(name, version));
         Path archive = root.resolve(name + ".tar.gz");
         return new ModuleCall<>(
                 arguments(version, false),
                 Map.of(),
                 Map.of(),
-                Map.of(
-                        "archive",
-                        new FileContent.Local(
-                                archive, LocalFileDigest.of(archive), Files.size(archive))),
+                Map.of("archive", new FileContent.Local(archive, LocalFileDigest.of(archive), Files.size(archive))),
                 Set.of(),
                 Optional.empty());
     }

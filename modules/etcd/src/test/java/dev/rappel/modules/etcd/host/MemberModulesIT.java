@@ -34,7 +34,6 @@ import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
-import dev.rappel.testkit.Rounds;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.binary.BinaryArguments;
@@ -51,6 +50,7 @@ import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
 import dev.rappel.modules.etcd.host.restart.RestartNeed;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.testkit.LabTest;
+import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -73,20 +73,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MemberModulesIT {
     private static final String LAB = "it-etcdconf";
-    private static final ProgressListener QUIET =
-            what ->
-                    new ProgressListener.Step() {
-                        @Override
-                        public void done() {}
+    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {
+        @Override
+        public void done() {}
 
-                        @Override
-                        public void done(String outcome) {}
-                    };
+        @Override
+        public void done(String outcome) {}
+    };
     private static final VersionNumber V36 = VersionNumber.parse("3.6.14").orElseThrow();
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final String SHOW =
-            "systemctl show slow -p ActiveState,NRestarts,TimeoutStartUSec,NeedDaemonReload";
+    private static final String SHOW = "systemctl show slow -p ActiveState,NRestarts,TimeoutStartUSec,NeedDaemonReload";
 
     private final CacheDirectory cache = CacheDirectory.ofThisUser();
     private DockerCli docker;
@@ -104,12 +101,9 @@ final class MemberModulesIT {
         hosts = LabHosts.up(docker, cache, LAB, List.of(HostSpec.standard("n1")), QUIET);
         machine = hosts.targets().getFirst();
         String config = hosts.directory().sshConfig().toString();
-        links =
-                HostConnections.open(
-                        List.of(
-                                SshTarget.of(machine.name(), machine.name())
-                                        .withArguments(List.of("-F", config))),
-                        KeyPassphraseSource.NONE);
+        links = HostConnections.open(
+                List.of(SshTarget.of(machine.name(), machine.name()).withArguments(List.of("-F", config))),
+                KeyPassphraseSource.NONE);
         host = links.to(machine.name(), RunAs.of("root"));
         ReleaseStore store = ReleaseStore.ofThisUser();
         old = store.get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), QUIET);
@@ -128,58 +122,48 @@ final class MemberModulesIT {
 
     /** Starts a single-member cluster with a feature gate that 3.6 does not support. */
     private void boot(ConfigStyle style) throws Exception {
-        ClusterSpec spec =
-                ClusterSpec.of(1, old.version())
-                        .style(style)
-                        .flag("feature-gates", "FastLeaseKeepAlive=true,InitialCorruptCheck=true");
-        LabCluster.start(
-                spec, List.of(machine), old, hosts.directory().path().resolve(style.word()), QUIET);
+        ClusterSpec spec = ClusterSpec.of(1, old.version())
+                .style(style)
+                .flag("feature-gates", "FastLeaseKeepAlive=true,InitialCorruptCheck=true");
+        LabCluster.start(spec, List.of(machine), old, hosts.directory().path().resolve(style.word()), QUIET);
         host.run(Script.of("rm -rf /var/lib/rappel", Duration.ofSeconds(9)));
     }
 
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
-    void a_member_is_changed_and_a_binary_that_does_not_serve_is_rolled_back(ConfigStyle style)
-            throws Exception {
+    void a_member_is_changed_and_a_binary_that_does_not_serve_is_rolled_back(ConfigStyle style) throws Exception {
         boot(style);
 
         ModuleCall<ConfigTranslationArguments> config = config("3.7", "3.6.14");
-        DiscoveredMember before =
-                observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        DiscoveredMember before = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(before.isRunning()).isTrue();
         assertThat(before.installed().map(VersionNumber::written)).contains("3.7.1");
         MemberConfig read = before.config(new MinorVersion(3, 7));
         assertThat(read.parseError()).isEmpty();
         assertThat(before.dataDirectory(read)).isPresent();
-        assertThat(
-                        VersionChangeCheck.of(
-                                before, new MinorVersion(3, 7), new MinorVersion(3, 6), 2.5))
+        assertThat(VersionChangeCheck.of(before, new MinorVersion(3, 7), new MinorVersion(3, 6), 2.5))
                 .isEmpty();
 
         MemberRestartModule starts = new MemberRestartModule(BinaryVersionCache.none());
         ModuleCall<MemberRestartArguments> start = ModuleCall.of(start());
         assertThat(starts.diff(observe(starts, start), start)).isInstanceOf(Change.None.class);
 
-        BinaryModule binaries =
-                new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
+        BinaryModule binaries = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
         done(binaries, binary(true));
         Undo configBack = done(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         done(starts, start);
-        DiscoveredMember gone =
-                observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        DiscoveredMember gone = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(gone.isRunning()).isTrue();
-        assertThat(
-                        gone.process().orElseThrow().command().toString()
-                                + gone.process().get().environment())
+        assertThat(gone.process().orElseThrow().command().toString()
+                        + gone.process().get().environment())
                 .doesNotContain("FastLeaseKeepAlive");
 
         Undo binaryBack = done(binaries, binary(false));
         RestartNeed stale = observe(starts, start);
         assertThat(stale.oldBinary()).isTrue();
         Change.Some<RestartNeed> change = (Change.Some<RestartNeed>) starts.diff(stale, start);
-        Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> starts.act(host, start, change.acts().getFirst()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> starts.act(host, start, change.acts().getFirst()));
         assertThat(failure).isNotNull();
         assertThat(failure.why()).contains("ended right after its start").contains("3.7.0");
 
@@ -189,8 +173,7 @@ final class MemberModulesIT {
         undo(((Undo.Steps) configBack).steps());
         undo(startBack.then());
 
-        DiscoveredMember after =
-                observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        DiscoveredMember after = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(after.isRunning()).isTrue();
         assertThat(after.process().orElseThrow().version().map(VersionNumber::written))
                 .contains("3.7.1");
@@ -201,25 +184,19 @@ final class MemberModulesIT {
     @Test
     void a_version_symlink_is_switched_and_rolled_back() throws Exception {
         boot(ConfigStyle.FLAGS);
-        String shown =
-                "readlink /opt/etcd/current /usr/local/bin/etcd; etcdctl version | head -n 1";
-        var _ =
-                outputOf(
-                        """
-                        mkdir -p /opt/etcd/v3.7.1
-                        mv /usr/local/bin/etcd* /opt/etcd/v3.7.1
-                        ln -s v3.7.1 /opt/etcd/current
-                        for p in etcd etcdctl etcdutl; do ln -s /opt/etcd/current/$p /usr/local/bin/$p; done
-                        """);
+        String shown = "readlink /opt/etcd/current /usr/local/bin/etcd; etcdctl version | head -n 1";
+        var _ = outputOf("""
+            mkdir -p /opt/etcd/v3.7.1
+            mv /usr/local/bin/etcd* /opt/etcd/v3.7.1
+            ln -s v3.7.1 /opt/etcd/current
+            for p in etcd etcdctl etcdutl; do ln -s /opt/etcd/current/$p /usr/local/bin/$p; done
+            """);
         try {
-            BinaryModule binaries =
-                    new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
+            BinaryModule binaries = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
             Undo back = done(binaries, binary(false));
-            assertThat(outputOf(shown))
-                    .isEqualTo("v3.6.14\n/opt/etcd/current/etcd\netcdctl version: 3.6.14\n");
+            assertThat(outputOf(shown)).isEqualTo("v3.6.14\n/opt/etcd/current/etcd\netcdctl version: 3.6.14\n");
             undo(((Undo.Steps) back).steps());
-            assertThat(outputOf(shown))
-                    .isEqualTo("v3.7.1\n/opt/etcd/current/etcd\netcdctl version: 3.7.1\n");
+            assertThat(outputOf(shown)).isEqualTo("v3.7.1\n/opt/etcd/current/etcd\netcdctl version: 3.7.1\n");
         } finally {
             var _ = outputOf("mv -f /opt/etcd/v3.7.1/etcd* /usr/local/bin; rm -r /opt/etcd");
         }
@@ -262,11 +239,10 @@ final class MemberModulesIT {
         assertThat(texts(observe(configs, up))).isEqualTo(texts(before));
         // A file that was edited meanwhile is translated instead of restored, with a message.
         done(configs, down);
-        host.run(
-                Script.of(
-                        "echo '# mine' >> \"$1\"",
-                        Duration.ofSeconds(9),
-                        new Value.Text(observe(configs, up).past().getLast().path())));
+        host.run(Script.of(
+                "echo '# mine' >> \"$1\"",
+                Duration.ofSeconds(9),
+                new Value.Text(observe(configs, up).past().getLast().path())));
         DiscoveredMember mine = observe(configs, up);
         assertThat(configs.message(mine, up)).isPresent();
     }
@@ -274,19 +250,14 @@ final class MemberModulesIT {
     /** The unit's three-second start timeout is extended for the duration of the start. */
     @Test
     void a_start_that_takes_longer_than_its_unit_allows_is_given_time() throws Exception {
-        host.run(
-                Script.of(
-                        """
-                        printf '#!/bin/sh\nsleep 6\nsystemd-notify --ready\nexec sleep 1000\n' > /usr/local/bin/slow
-                        chmod 755 /usr/local/bin/slow
-                        printf '[Service]\nType=notify\nNotifyAccess=all\nTimeoutStartSec=3\nExecStart=/usr/local/bin/slow\n' \
-                          > /etc/systemd/system/slow.service
-                        systemctl daemon-reload
-                        """,
-                        Duration.ofSeconds(9)));
-        var _ =
-                MemberScripts.one(
-                        host, "slow", MemberScripts.start(TIMEOUT, "slow.service", "30", "start"));
+        host.run(Script.of("""
+            printf '#!/bin/sh\nsleep 6\nsystemd-notify --ready\nexec sleep 1000\n' > /usr/local/bin/slow
+            chmod 755 /usr/local/bin/slow
+            printf '[Service]\nType=notify\nNotifyAccess=all\nTimeoutStartSec=3\nExecStart=/usr/local/bin/slow\n' \
+              > /etc/systemd/system/slow.service
+            systemctl daemon-reload
+            """, Duration.ofSeconds(9)));
+        var _ = MemberScripts.one(host, "slow", MemberScripts.start(TIMEOUT, "slow.service", "30", "start"));
         assertThat(host.run(Script.of(SHOW, TIMEOUT)).out())
                 .contains("ActiveState=active", "NRestarts=0", "TimeoutStartUSec=3s");
         assertThat(tooSlow("restart").why()).contains("it did not serve within 4 s");
@@ -295,16 +266,10 @@ final class MemberModulesIT {
 
         assertThat(tooSlow("back").why()).contains("it goes on starting");
         // The timeout override is removed even though nothing waits for the start any more.
-        var _ =
-                outputOf(
-                        "timeout 20 sh -c 'until systemctl show slow | grep -q TimeoutStartUSec=3s;"
-                                + " do sleep 0.1; done'");
+        var _ = outputOf(
+                "timeout 20 sh -c 'until systemctl show slow | grep -q TimeoutStartUSec=3s;" + " do sleep 0.1; done'");
         assertThat(outputOf(SHOW))
-                .contains(
-                        "ActiveState=active",
-                        "NRestarts=0",
-                        "TimeoutStartUSec=3s",
-                        "NeedDaemonReload=no");
+                .contains("ActiveState=active", "NRestarts=0", "TimeoutStartUSec=3s", "NeedDaemonReload=no");
     }
 
     /** Allows four seconds for a start that takes six. */
@@ -316,25 +281,21 @@ final class MemberModulesIT {
     /** For example, kube-apiserver and flanneld may require the local member. */
     @Test
     void dependent_units_are_restarted_even_after_a_failed_start() throws Exception {
-        var _ =
-                host.run(
-                        Script.of(
-                                """
-                                printf '#!/bin/sh\n[ ! -e /run/broken ] || exit 1\nsystemd-notify --ready\nexec sleep 1000\n' \
-                                  > /usr/local/bin/needed
-                                chmod 755 /usr/local/bin/needed
-                                cd /etc/systemd/system
-                                printf '[Service]\nType=notify\nNotifyAccess=all\nExecStart=/usr/local/bin/needed\n' > needed.service
-                                unit() { printf '[Unit]\n%s\n[Service]\nExecStart=/bin/sleep 1000\n' "$2" > "$1.service"; }
-                                unit first 'Requires=needed.service\nAfter=needed.service'
-                                unit second 'BindsTo=first.service\nAfter=first.service'
-                                unit third 'PartOf=needed.service'
-                                unit idle 'Requires=needed.service'
-                                systemctl daemon-reload
-                                systemctl start needed first second third
-                                echo '# edited' >> needed.service
-                                """,
-                                TIMEOUT));
+        var _ = host.run(Script.of("""
+            printf '#!/bin/sh\n[ ! -e /run/broken ] || exit 1\nsystemd-notify --ready\nexec sleep 1000\n' \
+              > /usr/local/bin/needed
+            chmod 755 /usr/local/bin/needed
+            cd /etc/systemd/system
+            printf '[Service]\nType=notify\nNotifyAccess=all\nExecStart=/usr/local/bin/needed\n' > needed.service
+            unit() { printf '[Unit]\n%s\n[Service]\nExecStart=/bin/sleep 1000\n' "$2" > "$1.service"; }
+            unit first 'Requires=needed.service\nAfter=needed.service'
+            unit second 'BindsTo=first.service\nAfter=first.service'
+            unit third 'PartOf=needed.service'
+            unit idle 'Requires=needed.service'
+            systemctl daemon-reload
+            systemctl start needed first second third
+            echo '# edited' >> needed.service
+            """, TIMEOUT));
         String states = "systemctl is-active needed first second third idle | tr '\\n' ' '";
         String running = "active active active active inactive ";
         assertThat(outputOf(states)).isEqualTo(running);
@@ -346,8 +307,7 @@ final class MemberModulesIT {
 
         var _ = outputOf("touch /run/broken");
         Failure failure =
-                catchThrowableOfType(
-                        Failure.class, () -> MemberScripts.one(host, "needed", started("restart")));
+                catchThrowableOfType(Failure.class, () -> MemberScripts.one(host, "needed", started("restart")));
         assertThat(failure.why()).contains("it ended right after its start");
         assertThat(outputOf(states)).isEqualTo("failed inactive inactive inactive inactive ");
 
@@ -393,26 +353,18 @@ final class MemberModulesIT {
                         "etcd"),
                 Map.of(),
                 Map.of(),
-                Map.of(
-                        "archive",
-                        new FileContent.Local(
-                                next.archive(), next.sha256(), Files.size(next.archive()))),
+                Map.of("archive", new FileContent.Local(next.archive(), next.sha256(), Files.size(next.archive()))),
                 Set.of(),
                 Optional.empty());
     }
 
     private static ModuleCall<ConfigTranslationArguments> config(String from, String to) {
-        return ModuleCall.of(
-                new ConfigTranslationArguments(
-                        "etcd",
-                        VersionNumber.parse(from),
-                        VersionNumber.parse(to).orElseThrow(),
-                        true));
+        return ModuleCall.of(new ConfigTranslationArguments(
+                "etcd", VersionNumber.parse(from), VersionNumber.parse(to).orElseThrow(), true));
     }
 
     /** Applies the change, asserts that nothing is left to do, and returns its rollback. */
-    private <A extends Record, S> Undo done(Module<A, S> module, ModuleCall<A> call)
-            throws Exception {
+    private <A extends Record, S> Undo done(Module<A, S> module, ModuleCall<A> call) throws Exception {
         S before = observe(module, call);
         Change<S> change = module.diff(before, call);
         assertThat(change).as(module.spec().name()).isInstanceOf(Change.Some.class);
@@ -432,11 +384,9 @@ final class MemberModulesIT {
         }
     }
 
-    private <A extends Record, S> S observe(Module<A, S> module, ModuleCall<A> call)
-            throws Exception {
+    private <A extends Record, S> S observe(Module<A, S> module, ModuleCall<A> call) throws Exception {
         return switch (module.observe(call)) {
-            case ObservationMethod.Scripted<S>(var script, var reader) ->
-                    reader.read(host.run(script));
+            case ObservationMethod.Scripted<S>(var script, var reader) -> reader.read(host.run(script));
             case ObservationMethod.Direct<S>(var look) -> look.at(host);
             case ObservationMethod.Known<S>(S state) -> state;
         };

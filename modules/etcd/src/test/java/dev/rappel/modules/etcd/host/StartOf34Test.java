@@ -23,30 +23,20 @@ final class StartOf34Test {
 
     @Test
     void without_its_switch_the_reason_is_found_among_sixty_lines_of_plain_text() {
-        Failure failure =
-                JournalExplainer.failure(
-                        "h1",
-                        "etcd.service",
-                        new ScriptResult(
-                                3,
-                                "why it ended right after its start\n" + Trace34.text(WITHOUT),
-                                ""));
+        Failure failure = JournalExplainer.failure(
+                "h1",
+                "etcd.service",
+                new ScriptResult(3, "why it ended right after its start\n" + Trace34.text(WITHOUT), ""));
         assertThat(failure)
-                .hasMessage(
-                        "etcd.service on h1 is not serving: it ended right after its start: invalid"
-                                + " downgrade; (current version: 3.4.45 is lower than determined"
-                                + " cluster version: 3.5).");
+                .hasMessage("etcd.service on h1 is not serving: it ended right after its start: invalid"
+                        + " downgrade; (current version: 3.4.45 is lower than determined"
+                        + " cluster version: 3.5).");
         assertThat(failure.evidence()).contains("set the initial cluster version to 3.5");
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "3-first-member.log",
-                "4-second-member.log",
-                "5-leader-member.log",
-                "6-restart-with-switch.log"
-            })
+            strings = {"3-first-member.log", "4-second-member.log", "5-leader-member.log", "6-restart-with-switch.log"})
     void a_start_that_went_well_has_no_reason_to_give(String log) {
         List<String> lines = Trace34.text(log).lines().toList();
         assertThat(lines).contains("Started etcd.service - etcd.");
@@ -55,14 +45,12 @@ final class StartOf34Test {
 
     @Test
     void where_no_line_says_that_it_is_the_last_one_it_is_what_came_before_systemds_word() {
-        assertThat(
-                        JournalExplainer.reason(
-                                List.of(
-                                        "starting server... [version: 3.4.45, cluster version: 3.4]",
-                                        "listen tcp 172.30.1.1:2380: bind: address already in use",
-                                        "etcd.service: Main process exited, code=exited, status=1/FAILURE",
-                                        "etcd.service: Failed with result 'exit-code'.",
-                                        "Failed to start etcd.service - etcd.")))
+        assertThat(JournalExplainer.reason(List.of(
+                        "starting server... [version: 3.4.45, cluster version: 3.4]",
+                        "listen tcp 172.30.1.1:2380: bind: address already in use",
+                        "etcd.service: Main process exited, code=exited, status=1/FAILURE",
+                        "etcd.service: Failed with result 'exit-code'.",
+                        "Failed to start etcd.service - etcd.")))
                 .isEqualTo(Optional.of("listen tcp 172.30.1.1:2380: bind: address already in use"));
     }
 
@@ -71,10 +59,13 @@ final class StartOf34Test {
         DiscoveredMember first = member(Moment.STARTED_WITHOUT_SWITCH, "h1");
         assertThat(first.isRunning()).isFalse();
         assertThat(RestartNeed.of(first).isFresh()).isFalse();
-        assertThat(RestartNeed.of(member(Moment.STARTED_WITHOUT_SWITCH, "h2")).isFresh()).isTrue();
+        assertThat(RestartNeed.of(member(Moment.STARTED_WITHOUT_SWITCH, "h2")).isFresh())
+                .isTrue();
         for (Moment moment : List.of(Moment.FIRST_JUST_STARTED, Moment.LAST_JUST_STARTED)) {
             for (String host : Trace34.HOSTS) {
-                assertThat(RestartNeed.of(member(moment, host)).isFresh()).as(host).isTrue();
+                assertThat(RestartNeed.of(member(moment, host)).isFresh())
+                        .as(host)
+                        .isTrue();
             }
         }
     }
@@ -84,8 +75,7 @@ final class StartOf34Test {
     void no_member_writes_a_raft_snapshot_on_the_way_down() {
         for (Moment moment : Moment.values()) {
             for (String host : Trace34.HOSTS) {
-                boolean forced =
-                        host.equals("h1") && moment.compareTo(Moment.SNAPSHOTS_WRITTEN) >= 0;
+                boolean forced = host.equals("h1") && moment.compareTo(Moment.SNAPSHOTS_WRITTEN) >= 0;
                 assertThat(member(moment, host).data().getFirst().snapshotIndex())
                         .as(moment + " " + host)
                         .isEqualTo(forced ? 0x3a : 0);
@@ -102,11 +92,10 @@ final class StartOf34Test {
             lines.add("pid " + pid);
             lines.add("exe_version 3.4.45");
         }
-        String newest =
-                trace.snap(host).stream()
-                        .filter(name -> name.endsWith(".snap"))
-                        .max(Comparator.naturalOrder())
-                        .orElse("-");
+        String newest = trace.snap(host).stream()
+                .filter(name -> name.endsWith(".snap"))
+                .max(Comparator.naturalOrder())
+                .orElse("-");
         lines.add("data " + newest + " 0 20480 open /var/lib/etcd");
         return TestMember.of(lines.toArray(String[]::new));
     }

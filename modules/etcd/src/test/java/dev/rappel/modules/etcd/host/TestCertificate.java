@@ -21,14 +21,8 @@ public record TestCertificate(String certificate, String key) {
         KeyPair own = KeyPairGenerator.getInstance("EC").generateKeyPair();
         X500Principal name = new X500Principal("CN=member");
         Instant end = Instant.now().plus(left);
-        var builder =
-                new JcaX509v3CertificateBuilder(
-                        name,
-                        BigInteger.ONE,
-                        Date.from(end.minus(Duration.ofDays(10))),
-                        Date.from(end),
-                        name,
-                        own.getPublic());
+        var builder = new JcaX509v3CertificateBuilder(
+                name, BigInteger.ONE, Date.from(end.minus(Duration.ofDays(10))), Date.from(end), name, own.getPublic());
         var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(own.getPrivate());
         return new TestCertificate(
                 pem("CERTIFICATE", builder.build(signer).getEncoded()),

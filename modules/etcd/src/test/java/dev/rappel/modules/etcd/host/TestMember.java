@@ -18,9 +18,7 @@ public final class TestMember {
      * @param lines all else that its host tells
      */
     public static DiscoveredMember of(String... lines) {
-        String told =
-                "show LoadState=loaded\nuser 0\narch x86_64\nmachine m\n"
-                        + String.join("\n", lines);
+        String told = "show LoadState=loaded\nuser 0\narch x86_64\nmachine m\n" + String.join("\n", lines);
         try {
             return discovery().answer("etcd", new ScriptResult(0, told, ""));
         } catch (Failure e) {

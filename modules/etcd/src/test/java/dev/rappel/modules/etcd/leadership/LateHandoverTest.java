@@ -3,9 +3,9 @@ package dev.rappel.modules.etcd.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.testkit.LocalHost;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.MoveLeaderResponse;
@@ -40,49 +40,37 @@ final class LateHandoverTest {
         private long leader = LEADER;
 
         @Override
-        public void moveLeader(
-                MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> answer) {
+        public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> answer) {
             if (happens) {
                 leader = request.getTargetID();
             }
-            answer.onError(
-                    Status.UNAVAILABLE
-                            .withDescription(
-                                    "etcdserver: request timed out, leader transfer took too long")
-                            .asRuntimeException());
+            answer.onError(Status.UNAVAILABLE
+                    .withDescription("etcdserver: request timed out, leader transfer took too long")
+                    .asRuntimeException());
         }
 
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> answer) {
-            answer.onNext(
-                    StatusResponse.newBuilder()
-                            .setHeader(ResponseHeader.newBuilder().setMemberId(LEADER))
-                            .setVersion("3.5.33")
-                            .setLeader(leader)
-                            .setRaftTerm(TERM)
-                            .build());
+            answer.onNext(StatusResponse.newBuilder()
+                    .setHeader(ResponseHeader.newBuilder().setMemberId(LEADER))
+                    .setVersion("3.5.33")
+                    .setLeader(leader)
+                    .setRaftTerm(TERM)
+                    .build());
             answer.onCompleted();
         }
     }
 
     @BeforeEach
     void up() throws Exception {
-        server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(member)
-                        .build()
-                        .start();
-        rpc =
-                EtcdClient.open(
-                        host,
-                        new Endpoint(
-                                "127.0.0.1",
-                                server.getPort(),
-                                "127.0.0.1",
-                                Optional.empty(),
-                                Optional.empty()),
-                        Optional.empty());
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(member)
+                .build()
+                .start();
+        rpc = EtcdClient.open(
+                host,
+                new Endpoint("127.0.0.1", server.getPort(), "127.0.0.1", Optional.empty(), Optional.empty()),
+                Optional.empty());
     }
 
     @AfterEach

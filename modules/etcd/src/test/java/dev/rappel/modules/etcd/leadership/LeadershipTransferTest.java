@@ -22,8 +22,7 @@ final class LeadershipTransferTest {
 
     @Test
     void in_progress_until_another_member_leads() {
-        assertThat(LeadershipTransfer.progress(leadBy(member.id()), term))
-                .isEqualTo(LeadershipTransfer.Progress.GOING);
+        assertThat(LeadershipTransfer.progress(leadBy(member.id()), term)).isEqualTo(LeadershipTransfer.Progress.GOING);
         assertThat(LeadershipTransfer.progress(leadBy(0), term)).isEqualTo(LeadershipTransfer.Progress.GOING);
     }
 

@@ -34,21 +34,20 @@ final class JoinPlannerTest {
     void a_new_member_has_time_to_get_much_data() {
         assertThat(started(Optional.empty(), 8_000_000_000L)).hasValue(Duration.ofSeconds(1600));
         assertThat(started(Optional.empty(), 20_000_000)).isEmpty();
-        assertThat(started(Optional.of(Duration.ofMinutes(1)), 8_000_000_000L))
-                .hasValue(Duration.ofMinutes(1));
+        assertThat(started(Optional.of(Duration.ofMinutes(1)), 8_000_000_000L)).hasValue(Duration.ofMinutes(1));
     }
 
     @Test
     void its_unit_may_give_it_more() {
-        assertThat(started(Optional.empty(), 2_000_000_000, Duration.ofMinutes(30))).isEmpty();
+        assertThat(started(Optional.empty(), 2_000_000_000, Duration.ofMinutes(30)))
+                .isEmpty();
     }
 
     private static Optional<Duration> started(Optional<Duration> deadline, long data) {
         return started(deadline, data, Duration.ofMinutes(3));
     }
 
-    private static Optional<Duration> started(
-            Optional<Duration> deadline, long data, Duration own) {
+    private static Optional<Duration> started(Optional<Duration> deadline, long data, Duration own) {
         return new JoinArguments(
                         Optional.empty(),
                         Optional.empty(),
@@ -75,14 +74,14 @@ final class JoinPlannerTest {
     }
 
     private static ClusterState midDowngrade(boolean enabled) {
-        List<MemberReport.Answered> pair = LostMemberSearchTest.cluster(2, Set.of()).answered();
+        List<MemberReport.Answered> pair =
+                LostMemberSearchTest.cluster(2, Set.of()).answered();
         return new ClusterState(
                 List.of(
                         pair.getFirst(),
                         pair.getLast()
-                                .with(
-                                        LostMemberSearchTest.status(2, "3.7.1")
-                                                .with(new MemberStatus.Downgrade(enabled, "3.6")))),
+                                .with(LostMemberSearchTest.status(2, "3.7.1")
+                                        .with(new MemberStatus.Downgrade(enabled, "3.6")))),
                 Map.of());
     }
 }

@@ -6,11 +6,11 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.QuorumGuard;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.testkit.LocalHost;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,19 +44,19 @@ final class LeaveModuleTest {
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.remedy()).isPresent());
-        assertThat(verdict(LostMemberSearchTest.cluster(2, Set.of(1L)), "h2"))
-                .isInstanceOf(GuardVerdict.Denied.class);
-        assertThat(verdict(LostMemberSearchTest.cluster(4, Set.of(1L)), "h2"))
-                .isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(verdict(LostMemberSearchTest.cluster(2, Set.of(1L)), "h2")).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(verdict(LostMemberSearchTest.cluster(4, Set.of(1L)), "h2")).isInstanceOf(GuardVerdict.Denied.class);
     }
 
     /** Which leads by then: the one that leaves ends before it has answered, if it is slow. */
     @Test
     void the_one_that_stays_is_asked_to_remove_the_other() throws Exception {
         ClusterState pair = LostMemberSearchTest.cluster(2, Set.of());
-        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"), called("h1"))).name())
+        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"), called("h1")))
+                        .name())
                 .isEqualTo("h1");
-        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"))).name()).isEqualTo("h2");
+        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"))).name())
+                .isEqualTo("h2");
     }
 
     private static HostAccess called(String name) {
@@ -69,8 +69,7 @@ final class LeaveModuleTest {
     }
 
     private static GuardVerdict verdict(ClusterState cluster, String host) {
-        return LeaveModule.ofTwo(
-                (GuardVerdict.Denied) QuorumGuard.judge(cluster, host), cluster, host);
+        return LeaveModule.ofTwo((GuardVerdict.Denied) QuorumGuard.judge(cluster, host), cluster, host);
     }
 
     private Change<LeaveModule.State> change(int voters) {
@@ -80,8 +79,7 @@ final class LeaveModuleTest {
     private Change<LeaveModule.State> change(int voters, boolean learner) {
         ListedMember member = new ListedMember(2, "m2", List.of(), List.of(), learner);
         return module.diff(
-                new LeaveModule.State(
-                        Optional.of(member), voters, "etcd.service", true, "/data", "", List.of()),
+                new LeaveModule.State(Optional.of(member), voters, "etcd.service", true, "/data", "", List.of()),
                 ModuleCall.of(LostMemberSearchTest.arguments("m2")));
     }
 }

@@ -52,16 +52,13 @@ final class LostMemberSearchTest {
     void one_that_is_slow_is_not_lost() throws Failure {
         List<MemberReport> seen = new ArrayList<>(cluster(3, Set.of()).reports());
         MemberReport.Answered slow = (MemberReport.Answered) seen.removeLast();
-        seen.add(
-                new MemberReport.Answered(
-                        slow.host(),
-                        slow.status(),
-                        slow.clusterVersion(),
-                        List.of(),
-                        List.of(),
-                        Optional.of(
-                                new MemberReport.ReadFailure(
-                                        MemberReason.TIMEOUT, "no answer in time"))));
+        seen.add(new MemberReport.Answered(
+                slow.host(),
+                slow.status(),
+                slow.clusterVersion(),
+                List.of(),
+                List.of(),
+                Optional.of(new MemberReport.ReadFailure(MemberReason.TIMEOUT, "no answer in time"))));
         assertThat(change(new ClusterState(seen, Map.of()), "m3")).isInstanceOf(Change.None.class);
     }
 
@@ -71,10 +68,8 @@ final class LostMemberSearchTest {
         assertThat(change(cluster(4, Set.of(2L, 3L)), "m2"))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        no ->
-                                assertThat(no.why())
-                                        .isEqualTo(
-                                                "2 of the other 3 voters serve, and 3 are needed to remove m2 (2)"));
+                        no -> assertThat(no.why())
+                                .isEqualTo("2 of the other 3 voters serve, and 3 are needed to remove m2 (2)"));
         assertThat(change(cluster(2, Set.of(2L)), "m2")).isInstanceOf(Change.Blocked.class);
     }
 
@@ -82,8 +77,7 @@ final class LostMemberSearchTest {
     void a_lost_member_is_never_concluded() throws Failure {
         assertThat(change(cluster(3, Set.of(2L)), ""))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        no -> assertThat(no.help()).endsWith("-e etcd_remove=m2"));
+                        Change.Blocked.class, no -> assertThat(no.help()).endsWith("-e etcd_remove=m2"));
         assertThatThrownBy(() -> change(cluster(3, Set.of(2L)), "h2"))
                 .isInstanceOfSatisfying(
                         Failure.class, no -> assertThat(no.help()).endsWith("-e etcd_remove=m2"));
@@ -92,33 +86,30 @@ final class LostMemberSearchTest {
     @Test
     void a_name_that_no_member_has_is_reported() throws Failure {
         RemovalArguments args = arguments("m7");
-        LostMemberSearch none =
-                LostMemberSearch.in(
-                        MembersToRemove.find(args.names(), cluster(3, Set.of()), Map.of()));
+        LostMemberSearch none = LostMemberSearch.in(MembersToRemove.find(args.names(), cluster(3, Set.of()), Map.of()));
         assertThat(new LostMemberModule().message(none, ModuleCall.of(args)).toString())
                 .contains("no member is named m7; the members are m1 (1), m2 (2), m3 (3)");
     }
 
     @Test
     void an_unstarted_learner_belongs_to_its_host() throws Failure {
-        ListedMember learner =
-                new ListedMember(9, "", List.of("http://10.0.0.4:2380"), List.of(), true);
+        ListedMember learner = new ListedMember(9, "", List.of("http://10.0.0.4:2380"), List.of(), true);
         MemberReport.Answered voter = cluster(1, Set.of()).answered().getFirst();
-        ClusterState cluster =
-                new ClusterState(
-                        List.of(
-                                new MemberReport.Answered(
-                                        "h1",
-                                        voter.status(),
-                                        "3.6.0",
-                                        List.of(voter.members().getFirst(), learner),
-                                        List.of(),
-                                        Optional.empty())),
-                        Map.of());
+        ClusterState cluster = new ClusterState(
+                List.of(new MemberReport.Answered(
+                        "h1",
+                        voter.status(),
+                        "3.6.0",
+                        List.of(voter.members().getFirst(), learner),
+                        List.of(),
+                        Optional.empty())),
+                Map.of());
 
-        assertThat(MembersToRemove.find(List.of("removed"), cluster, Map.of(9L, "h4")).listed())
+        assertThat(MembersToRemove.find(List.of("removed"), cluster, Map.of(9L, "h4"))
+                        .listed())
                 .isEmpty();
-        assertThat(MembersToRemove.find(List.of("h4"), cluster, Map.of(9L, "h4")).lost())
+        assertThat(MembersToRemove.find(List.of("h4"), cluster, Map.of(9L, "h4"))
+                        .lost())
                 .containsExactly(learner);
         assertThatThrownBy(() -> MembersToRemove.find(List.of("h4"), cluster, Map.of()))
                 .hasMessageContaining("no member is named h4");
@@ -128,8 +119,7 @@ final class LostMemberSearchTest {
     void only_the_host_of_a_lost_member_may_be_unreachable() throws Failure {
         checkUnreachable("m3", List.of("h4"), "m3");
         checkUnreachable("m3", List.of("h4"), "h3");
-        assertThatThrownBy(() -> checkUnreachable("m3", List.of(), "h4"))
-                .hasMessageContaining("h4 cannot be reached");
+        assertThatThrownBy(() -> checkUnreachable("m3", List.of(), "h4")).hasMessageContaining("h4 cannot be reached");
         assertThatThrownBy(() -> checkUnreachable("m3", List.of("h5"), "h3", "h4"))
                 .hasMessageContaining("fewer voters");
         assertThatThrownBy(() -> checkUnreachable("", List.of("h5"), "h4"))
@@ -138,54 +128,37 @@ final class LostMemberSearchTest {
     }
 
     /** h1 and h2 serve, and m3 is lost. */
-    private static void checkUnreachable(
-            String remove, List<String> newHosts, String... unreachable) throws Failure {
+    private static void checkUnreachable(String remove, List<String> newHosts, String... unreachable) throws Failure {
         List<MemberReport> seen = new ArrayList<>(cluster(3, Set.of(3L)).answered());
-        newHosts.forEach(host ->
-                seen.add(new MemberReport.Silent(host, MemberReason.UNIT_NOT_FOUND, "", "")));
+        newHosts.forEach(host -> seen.add(new MemberReport.Silent(host, MemberReason.UNIT_NOT_FOUND, "", "")));
         UnreachableHostsCheck.check(
                 List.of(unreachable),
-                MembersToRemove.find(
-                        arguments(remove).names(), new ClusterState(seen, Map.of()), Map.of()));
+                MembersToRemove.find(arguments(remove).names(), new ClusterState(seen, Map.of()), Map.of()));
     }
 
-    private static Change<LostMemberSearch> change(ClusterState cluster, String name)
-            throws Failure {
+    private static Change<LostMemberSearch> change(ClusterState cluster, String name) throws Failure {
         RemovalArguments args = arguments(name);
         return new LostMemberModule()
-                .diff(
-                        LostMemberSearch.in(MembersToRemove.find(args.names(), cluster, Map.of())),
-                        ModuleCall.of(args));
+                .diff(LostMemberSearch.in(MembersToRemove.find(args.names(), cluster, Map.of())), ModuleCall.of(args));
     }
 
     static RemovalArguments arguments(String name) {
-        return new RemovalArguments(
-                Optional.of(name),
-                Duration.ofSeconds(15),
-                Optional.empty(),
-                MemberAccess.DEFAULTS);
+        return new RemovalArguments(Optional.of(name), Duration.ofSeconds(15), Optional.empty(), MemberAccess.DEFAULTS);
     }
 
     /** Members {@code m1}, {@code m2}, … on the hosts {@code h1}, {@code h2}, …; 1 leads. */
     static ClusterState cluster(int members, Set<Long> away) {
-        List<ListedMember> listed =
-                LongStream.rangeClosed(1, members)
-                        .mapToObj(id -> new ListedMember(id, "m" + id, List.of(), List.of(), false))
-                        .toList();
+        List<ListedMember> listed = LongStream.rangeClosed(1, members)
+                .mapToObj(id -> new ListedMember(id, "m" + id, List.of(), List.of(), false))
+                .toList();
         List<MemberReport> seen = new ArrayList<>();
         for (ListedMember member : listed) {
             String host = "h" + member.id();
             seen.add(
                     away.contains(member.id())
-                            ? new MemberReport.Silent(
-                                    host, MemberReason.TIMEOUT, "it does not answer", "")
+                            ? new MemberReport.Silent(host, MemberReason.TIMEOUT, "it does not answer", "")
                             : new MemberReport.Answered(
-                                    host,
-                                    status(member.id()),
-                                    "3.6.0",
-                                    listed,
-                                    List.of(),
-                                    Optional.empty()));
+                                    host, status(member.id()), "3.6.0", listed, List.of(), Optional.empty()));
         }
         return new ClusterState(seen, Map.of());
     }
@@ -196,19 +169,6 @@ final class LostMemberSearchTest {
 
     static MemberStatus status(long id, String version) {
         return new MemberStatus(
-                id,
-                99,
-                version,
-                1,
-                2,
-                10,
-                10,
-                5,
-                1000,
-                1000,
-                false,
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+                id, 99, version, 1, 2, 10, 10, 5, 1000, 1000, false, List.of(), Optional.empty(), Optional.empty());
     }
 }

@@ -14,16 +14,12 @@ import org.junit.jupiter.api.Test;
 final class NewMemberConfigTest {
     private static final MinorVersion MINOR = new MinorVersion(3, 6);
     private static final NameAndAddressMapping MAPPING =
-            new NameAndAddressMapping(
-                    NameAndAddressMapping.longestFirst(Map.of("a", "b")), Map.of(), Map.of());
+            new NameAndAddressMapping(NameAndAddressMapping.longestFirst(Map.of("a", "b")), Map.of(), Map.of());
 
     @Test
     void discovery_flags_are_removed() throws Failure {
         NewMemberConfig derived =
-                derive(
-                        config(
-                                "--name a --discovery-endpoints=d:1 --discovery-token t --force-new-cluster",
-                                ""));
+                derive(config("--name a --discovery-endpoints=d:1 --discovery-token t --force-new-cluster", ""));
         assertThat(derived.flags())
                 .containsExactlyInAnyOrder(
                         "--name=b",
@@ -36,11 +32,15 @@ final class NewMemberConfigTest {
 
     @Test
     void discovery_keys_are_removed() throws Failure {
-        NewMemberConfig derived =
-                derive(
-                        config(
-                                "--config-file /c",
-                                "name: a\ndiscovery-config:\n  token: t\n  endpoints:\n  - d:1\ndiscovery-srv: a.test\ndata-dir: /d\n"));
+        NewMemberConfig derived = derive(config(
+                "--config-file /c",
+                "name: a\n"
+                        + "discovery-config:\n"
+                        + "  token: t\n"
+                        + "  endpoints:\n"
+                        + "  - d:1\n"
+                        + "discovery-srv: a.test\n"
+                        + "data-dir: /d\n"));
         assertThat(derived.files().get("/c"))
                 .doesNotContain("discovery", "token", "d:1")
                 .contains("data-dir: /d");
@@ -49,13 +49,13 @@ final class NewMemberConfigTest {
 
     @Test
     void files_are_found_inside_values_and_relative_to_the_working_directory() {
-        ReferencedFiles files =
-                new ReferencedFiles(
-                        config(
-                                "--name a --peer-crl-file pki/crl.der --cert-file /c.pem --log-outputs stderr,/var/log/etcd/a.log"
-                                        + " --auth-token jwt,pub-key=/k.pub,priv-key=./k,sign-method=RS256",
-                                ""),
-                        "/srv");
+        ReferencedFiles files = new ReferencedFiles(
+                config(
+                        "--name a --peer-crl-file pki/crl.der --cert-file /c.pem --log-outputs"
+                                + " stderr,/var/log/etcd/a.log --auth-token"
+                                + " jwt,pub-key=/k.pub,priv-key=./k,sign-method=RS256",
+                        ""),
+                "/srv");
         assertThat(files.trust()).containsExactly("/srv/pki/crl.der");
         assertThat(files.identity()).containsExactly("/c.pem");
         assertThat(files.tokenKeys()).containsExactly("/k.pub", "/srv/k");
@@ -71,9 +71,7 @@ final class NewMemberConfigTest {
         return MemberConfig.of(
                 new ConfigSources(
                         "etcd.service",
-                        List.of(
-                                new ConfigSources.TextFile(
-                                        "/u", "[Service]\nExecStart=/bin/etcd " + flags + "\n")),
+                        List.of(new ConfigSources.TextFile("/u", "[Service]\nExecStart=/bin/etcd " + flags + "\n")),
                         List.of(),
                         Map.of("/c", file),
                         Optional.empty(),

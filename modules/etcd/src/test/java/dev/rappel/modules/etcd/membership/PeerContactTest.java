@@ -3,8 +3,8 @@ package dev.rappel.modules.etcd.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.testkit.LocalHost;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -12,8 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class PeerContactTest {
-    private static final ListedMember PEER =
-            new ListedMember(0xab, "m2", List.of(), List.of(), false);
+    private static final ListedMember PEER = new ListedMember(0xab, "m2", List.of(), List.of(), false);
 
     @Test
     void a_member_that_sends_is_heard_although_it_refuses_connections() throws Exception {
@@ -40,22 +39,19 @@ final class PeerContactTest {
 
     private static boolean heard(String... samples) throws Exception {
         Iterator<String> next = List.of(samples).iterator();
-        HostAccess host =
-                new LocalHost() {
-                    @Override
-                    public void pause(Duration time) {}
-                };
-        return PeerContact.findHeard(
-                        host, () -> Map.of("h1", next.next()), List.of(PEER), Duration.ofSeconds(3))
+        HostAccess host = new LocalHost() {
+            @Override
+            public void pause(Duration time) {}
+        };
+        return PeerContact.findHeard(host, () -> Map.of("h1", next.next()), List.of(PEER), Duration.ofSeconds(3))
                 .isPresent();
     }
 
     private static String metrics(int active, String bytes) {
         return """
-        etcd_network_active_peers{Local="1",Remote="ab"} %d
-        etcd_network_active_peers{Local="1",Remote="abc"} 1
-        etcd_network_peer_received_bytes_total{From="ab"} %s
-        """
-                .formatted(active, bytes);
+            etcd_network_active_peers{Local="1",Remote="ab"} %d
+            etcd_network_active_peers{Local="1",Remote="abc"} 1
+            etcd_network_peer_received_bytes_total{From="ab"} %s
+            """.formatted(active, bytes);
     }
 }

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 final class LaterStepsTest {
     private static LocalReleaseDirectory.Archive release(String version, String architecture) {
         return new LocalReleaseDirectory.Archive(
-                Path.of("etcd-v" + version),
-                VersionNumber.parse(version).orElseThrow(),
-                architecture);
+                Path.of("etcd-v" + version), VersionNumber.parse(version).orElseThrow(), architecture);
     }
 
     private static List<ClusterProblem> problems(boolean anyPatch, String... versions) {
@@ -29,8 +27,7 @@ final class LaterStepsTest {
 
     @Test
     void a_patch_that_a_later_step_refuses_is_reported_in_both_directions() {
-        assertThat(ClusterProblem.seen(problems(false, "3.6.14", "3.7.1")))
-                .contains("3.7.1 is too old a patch");
+        assertThat(ClusterProblem.seen(problems(false, "3.6.14", "3.7.1"))).contains("3.7.1 is too old a patch");
         assertThat(problems(false, "3.6.14", "3.5.21", "3.4.23"))
                 .extracting(ClusterProblem::who)
                 .containsExactly("the step to 3.5", "the step to 3.4");
@@ -45,29 +42,23 @@ final class LaterStepsTest {
 
     @Test
     void releases_for_different_architectures_are_refused() {
-        assertThat(
-                        ClusterProblem.seen(
-                                LaterSteps.ofReleases(
-                                        List.of(
-                                                release("3.6.14", "amd64"),
-                                                release("3.7.4", "arm64")),
-                                        true)))
+        assertThat(ClusterProblem.seen(
+                        LaterSteps.ofReleases(List.of(release("3.6.14", "amd64"), release("3.7.4", "arm64")), true)))
                 .contains("is for arm64");
     }
 
     @Test
     void authentication_is_queried_only_if_a_later_step_ends_at_3_4() {
-        assertThat(LaterSteps.reach34(new MinorVersion(3, 6), new MinorVersion(3, 4))).isTrue();
-        assertThat(LaterSteps.reach34(new MinorVersion(3, 5), new MinorVersion(3, 4))).isFalse();
+        assertThat(LaterSteps.reach34(new MinorVersion(3, 6), new MinorVersion(3, 4)))
+                .isTrue();
+        assertThat(LaterSteps.reach34(new MinorVersion(3, 5), new MinorVersion(3, 4)))
+                .isFalse();
     }
 
     private static List<HostProblem> options(String flags, int from, int to) {
         DiscoveredMember member =
-                TestMember.of(
-                        TestMember.unit(
-                                "[Service]\nExecStart=/usr/bin/etcd --name=a " + flags + "\n"));
-        return VersionChangeCheck.ofLaterSteps(
-                member, new MinorVersion(3, from), new MinorVersion(3, to));
+                TestMember.of(TestMember.unit("[Service]\nExecStart=/usr/bin/etcd --name=a " + flags + "\n"));
+        return VersionChangeCheck.ofLaterSteps(member, new MinorVersion(3, from), new MinorVersion(3, to));
     }
 
     @Test
@@ -76,17 +67,15 @@ final class LaterStepsTest {
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.what()).contains("enable-v2"));
         assertThat(options("--feature-gates=SetMemberLocalAddr=true", 7, 5)).hasSize(1);
-        assertThat(options("--enable-v2=true", 5, 7)).as("left to the preflight").isEmpty();
+        assertThat(options("--enable-v2=true", 5, 7))
+                .as("left to the preflight")
+                .isEmpty();
     }
 
     @Test
     void an_option_that_earlier_steps_translate_is_not_reported() {
         assertThat(options("--experimental-compaction-batch-limit=500", 4, 7)).isEmpty();
-        assertThat(
-                        options(
-                                "--compaction-batch-limit=500 --feature-gates=FastLeaseKeepAlive=true",
-                                7,
-                                4))
+        assertThat(options("--compaction-batch-limit=500 --feature-gates=FastLeaseKeepAlive=true", 7, 4))
                 .isEmpty();
     }
 }

@@ -18,15 +18,9 @@ final class NextVersionModuleTest {
 
     private static Optional<String> abandoned(String target, String enabled, String... running) {
         return NextVersionModule.abandonedDowngrade(
-                        Stream.of(running)
-                                .map(NextVersionModuleTest::version)
-                                .collect(Collectors.toSet()),
+                        Stream.of(running).map(NextVersionModuleTest::version).collect(Collectors.toSet()),
                         MinorVersion.parse(enabled),
-                        new NextVersionArguments(
-                                version(target),
-                                Path.of("releases"),
-                                false,
-                                MemberAccess.DEFAULTS))
+                        new NextVersionArguments(version(target), Path.of("releases"), false, MemberAccess.DEFAULTS))
                 .map(MinorVersion::toString);
     }
 

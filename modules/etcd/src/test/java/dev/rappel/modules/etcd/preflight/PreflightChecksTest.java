@@ -74,28 +74,23 @@ final class PreflightChecksTest {
 
     @Test
     void two_minors_at_once_are_refused_with_the_one_between() {
-        assertThat(to("3.5.33"))
-                .singleElement()
-                .satisfies(f -> {
-                    assertThat(f.seen()).contains("from 3.7 to 3.5");
-                    assertThat(f.help()).contains("3.6");
-                });
+        assertThat(to("3.5.33")).singleElement().satisfies(f -> {
+            assertThat(f.seen()).contains("from 3.7 to 3.5");
+            assertThat(f.help()).contains("3.6");
+        });
     }
 
     @Test
     void members_of_several_minors_are_reported_with_their_hosts() {
         versions.set(1, "3.6.14");
-        assertThat(ClusterProblem.seen(to("3.5.33")))
-                .contains("h1 3.7.1, h2 3.6.14", "more than one");
+        assertThat(ClusterProblem.seen(to("3.5.33"))).contains("h1 3.7.1, h2 3.6.14", "more than one");
     }
 
     @Test
     void another_version_than_the_playbook_is_for_is_refused() {
         versions.replaceAll(_ -> "3.5.33");
-        List<ClusterProblem> found =
-                PreflightChecks.of(situation(), arguments("3.6.14", Optional.of("3.7"), false));
-        assertThat(ClusterProblem.seen(found))
-                .contains("starts from etcd 3.7, but the members run h1 3.5.33");
+        List<ClusterProblem> found = PreflightChecks.of(situation(), arguments("3.6.14", Optional.of("3.7"), false));
+        assertThat(ClusterProblem.seen(found)).contains("starts from etcd 3.7, but the members run h1 3.5.33");
     }
 
     @Test
@@ -112,13 +107,10 @@ final class PreflightChecksTest {
     @Test
     void a_binary_of_a_package_is_replaced_only_where_the_package_stays_as_it_is() {
         packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd-server", false, "dpkg"));
-        assertThat(to("3.6.14"))
-                .hasSize(3)
-                .first()
-                .satisfies(f -> {
-                    assertThat(f.seen()).contains("/usr/bin/etcd", "the package etcd-server");
-                    assertThat(f.help()).contains("apt-mark hold etcd-server");
-                });
+        assertThat(to("3.6.14")).hasSize(3).first().satisfies(f -> {
+            assertThat(f.seen()).contains("/usr/bin/etcd", "the package etcd-server");
+            assertThat(f.help()).contains("apt-mark hold etcd-server");
+        });
         allowPackaged = true;
         assertThat(to("3.6.14")).isEmpty();
         allowPackaged = false;
@@ -131,13 +123,10 @@ final class PreflightChecksTest {
     @Test
     void a_binary_that_another_member_runs_too_is_reported_as_long_as_it_would_be_replaced() {
         others = List.of("etcd-events.service");
-        assertThat(to("3.6.14"))
-                .hasSize(3)
-                .first()
-                .satisfies(f -> {
-                    assertThat(f.seen()).startsWith("etcd-events.service runs the same binary");
-                    assertThat(f.help()).contains("etcd_allow_shared: true");
-                });
+        assertThat(to("3.6.14")).hasSize(3).first().satisfies(f -> {
+            assertThat(f.seen()).startsWith("etcd-events.service runs the same binary");
+            assertThat(f.help()).contains("etcd_allow_shared: true");
+        });
     }
 
     @Test
@@ -149,14 +138,10 @@ final class PreflightChecksTest {
     @Test
     void a_flag_left_over_from_a_disaster_would_make_a_member_throw_out_the_others() {
         flags = " --force-new-cluster";
-        assertThat(to("3.6.14"))
-                .hasSize(3)
-                .first()
-                .satisfies(f -> {
-                    assertThat(f.seen())
-                            .contains("--force-new-cluster", "/etc/systemd/system/etcd.service");
-                    assertThat(f.help()).startsWith("remove it");
-                });
+        assertThat(to("3.6.14")).hasSize(3).first().satisfies(f -> {
+            assertThat(f.seen()).contains("--force-new-cluster", "/etc/systemd/system/etcd.service");
+            assertThat(f.help()).startsWith("remove it");
+        });
         flags = " --force-new-cluster=false";
         assertThat(to("3.6.14")).isEmpty();
     }
@@ -165,12 +150,10 @@ final class PreflightChecksTest {
     void upwards_every_member_must_have_a_patch_that_can() {
         versions.replaceAll(_ -> "3.5.33");
         versions.set(2, "3.5.21");
-        assertThat(to("3.6.14"))
-                .singleElement()
-                .satisfies(f -> {
-                    assertThat(f.who()).isEqualTo("h3");
-                    assertThat(f.help()).contains("3.5.32");
-                });
+        assertThat(to("3.6.14")).singleElement().satisfies(f -> {
+            assertThat(f.who()).isEqualTo("h3");
+            assertThat(f.help()).contains("3.5.32");
+        });
     }
 
     /**
@@ -180,12 +163,10 @@ final class PreflightChecksTest {
     @Test
     void upwards_a_new_binary_must_read_the_log_that_is_there() {
         versions.replaceAll(_ -> "3.6.14");
-        assertThat(to("3.7.3"))
-                .singleElement()
-                .satisfies(f -> {
-                    assertThat(f.seen()).contains("crashes on log entries written by 3.5");
-                    assertThat(f.help()).contains("3.7.4");
-                });
+        assertThat(to("3.7.3")).singleElement().satisfies(f -> {
+            assertThat(f.seen()).contains("crashes on log entries written by 3.5");
+            assertThat(f.help()).contains("3.7.4");
+        });
         back = true;
         assertThat(to("3.7")).isEmpty();
     }
@@ -195,12 +176,10 @@ final class PreflightChecksTest {
     void a_downgrade_that_is_enabled_on_3_5_is_cancelled_first() {
         versions.replaceAll(_ -> "3.5.33");
         pending = DowngradeStatus.ON;
-        assertThat(to("3.4.45"))
-                .singleElement()
-                .satisfies(f -> {
-                    assertThat(f.seen()).contains("a downgrade is enabled", "would stop");
-                    assertThat(f.help()).contains("etcdctl downgrade cancel", "reports a timeout");
-                });
+        assertThat(to("3.4.45")).singleElement().satisfies(f -> {
+            assertThat(f.seen()).contains("a downgrade is enabled", "would stop");
+            assertThat(f.help()).contains("etcdctl downgrade cancel", "reports a timeout");
+        });
         assertThat(ClusterProblem.seen(to("3.5.36")))
                 .as("another patch of 3.5")
                 .contains("a downgrade is enabled", "cannot restart");
@@ -242,23 +221,18 @@ final class PreflightChecksTest {
         PreflightContext up = situation();
         List<HostReport> hosts = new ArrayList<>(up.hosts().subList(0, 2));
         String unit = "[Service]\nExecStart=/bin/bash -c '/bin/etcd --name=$(hostname)'\n";
-        DiscoveredMember down =
-                TestMember.of("program etcd 00 3.6.14 - /bin/etcd", TestMember.unit(unit));
-        hosts.add(
-                new HostReport(
-                        "h3", Optional.of(down), Optional.empty(), List.of(), List.of(), 0, 0.5));
+        DiscoveredMember down = TestMember.of("program etcd 00 3.6.14 - /bin/etcd", TestMember.unit(unit));
+        hosts.add(new HostReport("h3", Optional.of(down), Optional.empty(), List.of(), List.of(), 0, 0.5));
         List<MemberReport> members = new ArrayList<>(up.cluster().reports().subList(0, 2));
-        members.add(
-                new MemberReport.Silent("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
-        PreflightContext situation =
-                new PreflightContext(
-                        hosts,
-                        new ClusterState(members, Map.of()),
-                        account,
-                        pending,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+        members.add(new MemberReport.Silent("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
+        PreflightContext situation = new PreflightContext(
+                hosts,
+                new ClusterState(members, Map.of()),
+                account,
+                pending,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         assertThat(PreflightChecks.of(situation, arguments("3.7.4", Optional.empty(), false)))
                 .isEmpty();
     }
@@ -278,31 +252,24 @@ final class PreflightChecksTest {
     @Test
     void members_that_require_authentication_are_one_finding() {
         account = AuthStatus.ON;
-        List<MemberReport> silent =
-                List.of("h1", "h2", "h3").stream()
-                        .<MemberReport>map(h ->
-                                new MemberReport.Silent(
-                                        h,
-                                        MemberReason.LOGIN_NEEDED,
-                                        "user name is empty",
-                                        "give `user`"))
-                        .toList();
+        List<MemberReport> silent = List.of("h1", "h2", "h3").stream()
+                .<MemberReport>map(
+                        h -> new MemberReport.Silent(h, MemberReason.LOGIN_NEEDED, "user name is empty", "give `user`"))
+                .toList();
         PreflightContext situation = situation();
-        List<ClusterProblem> found =
-                PreflightChecks.of(
-                        new PreflightContext(
-                                situation.hosts(),
-                                new ClusterState(silent, Map.of()),
-                                account,
-                                pending,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty()),
-                        arguments("3.6.14", Optional.empty(), false));
+        List<ClusterProblem> found = PreflightChecks.of(
+                new PreflightContext(
+                        situation.hosts(),
+                        new ClusterState(silent, Map.of()),
+                        account,
+                        pending,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
+                arguments("3.6.14", Optional.empty(), false));
         assertThat(found)
                 .singleElement()
-                .satisfies(f ->
-                        assertThat(f.help()).contains("etcd_auth_user and etcd_auth_password"));
+                .satisfies(f -> assertThat(f.help()).contains("etcd_auth_user and etcd_auth_password"));
     }
 
     @Test
@@ -326,8 +293,7 @@ final class PreflightChecksTest {
         PreflightArguments down = arguments("3.6.14", Optional.empty(), false);
         assertThat(PreflightChecks.outage(situation(), down)).isEmpty();
         size = 1;
-        assertThat(PreflightChecks.outage(situation(), down))
-                .hasValue("wait while h1 restarts: it is the only voter");
+        assertThat(PreflightChecks.outage(situation(), down)).hasValue("wait while h1 restarts: it is the only voter");
         assertThat(PreflightChecks.outage(situation(), arguments("3.7.1", Optional.empty(), false)))
                 .isEmpty();
     }
@@ -377,14 +343,10 @@ final class PreflightChecksTest {
         versions.replaceAll(_ -> "3.6.14");
         flags = " --feature-gates=StopGRPCServiceOnDefrag=true";
         assertThat(to("3.5.33")).isEmpty();
-        assertThat(
-                        PreflightChecks.rewrites(
-                                situation(), arguments("3.5.33", Optional.empty(), false)))
+        assertThat(PreflightChecks.rewrites(situation(), arguments("3.5.33", Optional.empty(), false)))
                 .anyMatch(line -> line.startsWith("h1, h2, h3: ") && line.contains("→"));
         versions.replaceAll(_ -> "3.7.1");
-        assertThat(
-                        PreflightChecks.rewrites(
-                                situation(), arguments("3.7.1", Optional.empty(), false)))
+        assertThat(PreflightChecks.rewrites(situation(), arguments("3.7.1", Optional.empty(), false)))
                 .isEmpty();
     }
 
@@ -416,18 +378,9 @@ final class PreflightChecksTest {
         }
         for (int i = 1; i <= size; i++) {
             String host = "h" + i;
-            hosts.add(
-                    new HostReport(
-                            host,
-                            Optional.of(member()),
-                            Optional.empty(),
-                            packaged,
-                            List.of(),
-                            i == 3 ? ahead : 0,
-                            0.5));
-            members.add(
-                    new MemberReport.Answered(
-                            host, status(i), lowest() + ".0", listed, alarms, Optional.empty()));
+            hosts.add(new HostReport(
+                    host, Optional.of(member()), Optional.empty(), packaged, List.of(), i == 3 ? ahead : 0, 0.5));
+            members.add(new MemberReport.Answered(host, status(i), lowest() + ".0", listed, alarms, Optional.empty()));
         }
         return new PreflightContext(
                 hosts,
@@ -462,19 +415,13 @@ final class PreflightChecksTest {
     }
 
     private DiscoveredMember member() {
-        List<String> lines =
-                new ArrayList<>(
-                        List.of(
-                                "show Type=" + type,
-                                TestMember.unit(
-                                        "[Service]\nType=notify\n"
-                                                + "ExecStart=/usr/bin/etcd --data-dir /data"
-                                                + flags
-                                                + "\n"),
-                                "program etcd 00 - - /usr/bin/etcd",
-                                "data - 0 " + (1 << 20) + " - /data",
-                                "free " + (free >> 10) + " /data",
-                                "room " + (MUCH >> 10) + " /usr/bin"));
+        List<String> lines = new ArrayList<>(List.of(
+                "show Type=" + type,
+                TestMember.unit("[Service]\nType=notify\n" + "ExecStart=/usr/bin/etcd --data-dir /data" + flags + "\n"),
+                "program etcd 00 - - /usr/bin/etcd",
+                "data - 0 " + (1 << 20) + " - /data",
+                "free " + (free >> 10) + " /data",
+                "room " + (MUCH >> 10) + " /usr/bin"));
         fixed.ifPresent(folder -> lines.add("fixed " + folder));
         others.forEach(other -> lines.add("other " + other));
         return TestMember.of(lines.toArray(String[]::new));

@@ -20,15 +20,16 @@ final class ClusterLineageTest {
     void hosts_of_two_clusters_are_blocked_whatever_is_accepted() {
         assertThat(problem("c1", Optional.of("c1"), a, b, host("x", data("c2", Set.of(), 3, "x"))))
                 .contains("a, b to c1; x to c2");
-        assertThat(problem("c1", Optional.empty(), a, b, host("empty", StoredData.NONE))).isEmpty();
+        assertThat(problem("c1", Optional.empty(), a, b, host("empty", StoredData.NONE)))
+                .isEmpty();
     }
 
     @Test
     void a_half_finished_restore_is_one_cluster_but_a_finished_one_is_not() {
         MemberToRestore wasEmpty = host("a", data("c2", Set.of(), 9, "a", "b")).restored("t");
-        MemberToRestore replaced = host("a", data("c2", Set.of("c1"), 9, "a", "b")).restored("t");
-        MemberToRestore midway =
-                host("a", data("c2", Set.of(), 9), Map.of("ready", "t", "replacing", "yes"), "");
+        MemberToRestore replaced =
+                host("a", data("c2", Set.of("c1"), 9, "a", "b")).restored("t");
+        MemberToRestore midway = host("a", data("c2", Set.of(), 9), Map.of("ready", "t", "replacing", "yes"), "");
         MemberToRestore alone = host("a", data("c2", Set.of("c1"), 9, "a")).restored("t");
 
         assertThat(problem("c1", Optional.empty(), wasEmpty, b.prepared("t"))).isEmpty();
@@ -48,14 +49,11 @@ final class ClusterLineageTest {
 
     @Test
     void hosts_without_data_leave_the_origin_unknown() {
-        assertThat(
-                        new ClusterLineage(List.of(host("a", StoredData.NONE)))
-                                .originOf(snapshotOf("c9")))
+        assertThat(new ClusterLineage(List.of(host("a", StoredData.NONE))).originOf(snapshotOf("c9")))
                 .isEqualTo(ClusterLineage.Origin.UNKNOWN);
     }
 
-    private static String problem(
-            String origin, Optional<String> accepted, MemberToRestore... hosts) {
+    private static String problem(String origin, Optional<String> accepted, MemberToRestore... hosts) {
         return new ClusterLineage(List.of(hosts))
                 .problem(snapshotOf(origin), accepted)
                 .map(ClusterProblem::seen)

@@ -14,13 +14,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ExcludedMemberTest {
-    private final List<MemberToRestore> hosts =
-            List.of(
-                    host(
-                            "a",
-                            data("c1", Set.of(), 9, "a", "b"),
-                            Map.of(),
-                            "--initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380 --advertise-client-urls https://a:4001"));
+    private final List<MemberToRestore> hosts = List.of(host(
+            "a",
+            data("c1", Set.of(), 9, "a", "b"),
+            Map.of(),
+            "--initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380 --advertise-client-urls"
+                    + " https://a:4001"));
     private final List<ExcludedMember> excluded =
             ExcludedMember.of(hosts, "a=http://a:2380", Map.of("host-b", "b", "d", "fd00::4"));
 
@@ -52,36 +51,16 @@ final class ExcludedMemberTest {
     @Test
     void one_that_runs_but_cannot_be_queried_blocks_and_one_that_is_down_does_not() {
         assertThat(Finding.values())
-                .filteredOn(finding ->
-                        new ExcludedMemberProbe(
-                                        excluded.getFirst(),
-                                        finding,
-                                        Optional.empty(),
-                                        List.of(),
-                                        "")
-                                .problem(hosts)
-                                .isPresent())
+                .filteredOn(finding -> new ExcludedMemberProbe(
+                                excluded.getFirst(), finding, Optional.empty(), List.of(), "")
+                        .problem(hosts)
+                        .isPresent())
                 .containsExactly(Finding.SERVES, Finding.UNKNOWN);
     }
 
     private static ExcludedMemberProbe serving(ExcludedMember member, long cluster, String lists) {
-        MemberStatus status =
-                new MemberStatus(
-                        1,
-                        cluster,
-                        "3.6.14",
-                        1,
-                        2,
-                        9,
-                        9,
-                        9,
-                        0,
-                        0,
-                        false,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty());
-        return new ExcludedMemberProbe(
-                member, Finding.SERVES, Optional.of(status), List.of(listed(lists)), "");
+        MemberStatus status = new MemberStatus(
+                1, cluster, "3.6.14", 1, 2, 9, 9, 9, 0, 0, false, List.of(), Optional.empty(), Optional.empty());
+        return new ExcludedMemberProbe(member, Finding.SERVES, Optional.of(status), List.of(listed(lists)), "");
     }
 }

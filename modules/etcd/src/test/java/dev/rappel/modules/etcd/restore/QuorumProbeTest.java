@@ -9,12 +9,12 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.RpcReason;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
+import dev.rappel.testkit.LocalHost;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -50,12 +50,10 @@ final class QuorumProbeTest {
 
     @BeforeEach
     void up() throws Exception {
-        server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(member)
-                        .build()
-                        .start();
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(member)
+                .build()
+                .start();
     }
 
     @AfterEach
@@ -83,9 +81,7 @@ final class QuorumProbeTest {
         assertThat(verdict())
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
-                        denied ->
-                                assertThat(denied.why())
-                                        .contains("may still serve", "too many requests"));
+                        denied -> assertThat(denied.why()).contains("may still serve", "too many requests"));
         member.refusal = Status.UNAVAILABLE.withDescription("etcdserver: leader changed");
         assertThat(verdict()).isInstanceOf(GuardVerdict.Denied.class);
     }
@@ -102,23 +98,16 @@ final class QuorumProbeTest {
     @Test
     void the_wording_of_a_failure_decides_nothing() {
         Failure failure = Failure.of(Failure.Kind.FAILED, "no read");
-        assertThat(QuorumProbe.classify(failure.why("no answer in time")))
-                .isEqualTo(QuorumProbe.Finding.UNKNOWN);
-        assertThat(
-                        QuorumProbe.classify(
-                                failure.reason(MemberReason.NOT_RUNNING)
-                                        .why("etcdserver: permission denied")))
+        assertThat(QuorumProbe.classify(failure.why("no answer in time"))).isEqualTo(QuorumProbe.Finding.UNKNOWN);
+        assertThat(QuorumProbe.classify(failure.reason(MemberReason.NOT_RUNNING).why("etcdserver: permission denied")))
                 .isEqualTo(QuorumProbe.Finding.LOST);
-        assertThat(QuorumProbe.classify(failure.reason(RpcReason.TLS)))
-                .isEqualTo(QuorumProbe.Finding.UNKNOWN);
-        assertThat(QuorumProbe.classify(failure.reason(RpcReason.TIMEOUT)))
-                .isEqualTo(QuorumProbe.Finding.LOST);
+        assertThat(QuorumProbe.classify(failure.reason(RpcReason.TLS))).isEqualTo(QuorumProbe.Finding.UNKNOWN);
+        assertThat(QuorumProbe.classify(failure.reason(RpcReason.TIMEOUT))).isEqualTo(QuorumProbe.Finding.LOST);
     }
 
     @Test
     void a_learner_may_be_stopped_but_does_not_show_that_the_quorum_is_lost() throws Exception {
-        member.refusal =
-                Status.UNAVAILABLE.withDescription("etcdserver: rpc not supported for learner");
+        member.refusal = Status.UNAVAILABLE.withDescription("etcdserver: rpc not supported for learner");
         QuorumProbe learner = probe(running());
         QuorumProbe voter = new QuorumProbe("h2", QuorumProbe.Finding.LOST, "");
         assertThat(learner.allowsStop()).isTrue();
@@ -131,23 +120,19 @@ final class QuorumProbeTest {
     void one_that_is_asked_at_a_wrong_address_is_asked_at_its_own() throws Exception {
         member.refusal = Status.INVALID_ARGUMENT.withDescription("etcdserver: user name is empty");
         try (var other = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual()
-                    .start(() -> {
-                        while (!other.isClosed()) {
-                            try (var line = other.accept()) {
-                                var _ = line.getInputStream().read();
-                            } catch (IOException end) {
-                                return;
-                            }
-                        }
-                    });
+            Thread.ofVirtual().start(() -> {
+                while (!other.isClosed()) {
+                    try (var line = other.accept()) {
+                        var _ = line.getInputStream().read();
+                    } catch (IOException end) {
+                        return;
+                    }
+                }
+            });
             for (String wrong :
-                    List.of(
-                            "http://127.0.0.1:" + other.getLocalPort(),
-                            "127.0.0.1:" + other.getLocalPort())) {
-                assertThat(
-                                QuorumProbe.at(running(), access(wrong), Duration.ofSeconds(9))
-                                        .finding())
+                    List.of("http://127.0.0.1:" + other.getLocalPort(), "127.0.0.1:" + other.getLocalPort())) {
+                assertThat(QuorumProbe.at(running(), access(wrong), Duration.ofSeconds(9))
+                                .finding())
                         .isEqualTo(QuorumProbe.Finding.SERVES);
             }
         }
@@ -162,8 +147,7 @@ final class QuorumProbeTest {
 
             @Override
             public ScriptResult run(Script script) {
-                return new ScriptResult(
-                        0, "7 7\n/\nenv\nargs\netcd\n--listen-client-urls\n" + url + "\n", "");
+                return new ScriptResult(0, "7 7\n/\nenv\nargs\netcd\n--listen-client-urls\n" + url + "\n", "");
             }
         };
     }
@@ -185,13 +169,8 @@ final class QuorumProbeTest {
 
     private GuardVerdict verdict() throws Exception {
         MemberAccess access = access("http://127.0.0.1:" + server.getPort());
-        RestoreArguments args =
-                new RestoreArguments(
-                        "s.db", "", "", 0, false, false, Duration.ofSeconds(9), access);
+        RestoreArguments args = new RestoreArguments("s.db", "", "", 0, false, false, Duration.ofSeconds(9), access);
         return new RestoreModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")))
-                .guard(
-                        new LocalHost(),
-                        ModuleCall.of(args),
-                        Act.quiet(Act.Kind.INTERRUPT, "etcd", "stop"));
+                .guard(new LocalHost(), ModuleCall.of(args), Act.quiet(Act.Kind.INTERRUPT, "etcd", "stop"));
     }
 }

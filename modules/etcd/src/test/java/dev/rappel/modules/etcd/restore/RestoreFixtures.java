@@ -22,9 +22,7 @@ final class RestoreFixtures {
 
     /** A snapshot at revision 7. */
     static SnapshotSummary snapshot(
-            Optional<MinorVersion> minor,
-            Optional<MinorVersion> storage,
-            Optional<String> cluster) {
+            Optional<MinorVersion> minor, Optional<MinorVersion> storage, Optional<String> cluster) {
         return new SnapshotSummary(
                 new FileContent.Local(Path.of("s.db"), "cd", 4128),
                 true,
@@ -42,34 +40,27 @@ final class RestoreFixtures {
 
     static ListedMember listed(String name) {
         return new ListedMember(
-                name.hashCode(),
-                name,
-                List.of("http://" + name + ":2380"),
-                List.of("http://" + name + ":2379"),
-                false);
+                name.hashCode(), name, List.of("http://" + name + ":2380"), List.of("http://" + name + ":2379"), false);
     }
 
-    static StoredData data(
-            String cluster, Set<String> ancestors, long revision, String... members) {
+    static StoredData data(String cluster, Set<String> ancestors, long revision, String... members) {
         return new StoredData(
                 Optional.of(cluster),
                 Optional.empty(),
                 ancestors,
-                Optional.of(
-                        new BackendSummary(
-                                revision,
-                                revision,
-                                Optional.empty(),
-                                Stream.of(members).map(RestoreFixtures::listed).toList(),
-                                List.of())));
+                Optional.of(new BackendSummary(
+                        revision,
+                        revision,
+                        Optional.empty(),
+                        Stream.of(members).map(RestoreFixtures::listed).toList(),
+                        List.of())));
     }
 
     static MemberToRestore host(String name, StoredData data) {
         return host(name, data, Map.of("bumps", "yes"), "");
     }
 
-    static MemberToRestore host(
-            String name, StoredData data, Map<String, String> state, String flags) {
+    static MemberToRestore host(String name, StoredData data, Map<String, String> state, String flags) {
         return new MemberToRestore(
                 name,
                 TestMember.of(

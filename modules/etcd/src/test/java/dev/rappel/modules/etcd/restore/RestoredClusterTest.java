@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class RestoredClusterTest {
     private static final Instant NOW = Instant.parse("2026-12-24T01:30:28Z");
-    private static final SnapshotSummary SNAPSHOT =
-            snapshot(Optional.of(new MinorVersion(3, 6)), Optional.empty());
+    private static final SnapshotSummary SNAPSHOT = snapshot(Optional.of(new MinorVersion(3, 6)), Optional.empty());
 
     private final MemberToRestore a = member("a", Map.of());
     private final MemberToRestore b = member("b", Map.of());
@@ -27,8 +26,7 @@ final class RestoredClusterTest {
     @Test
     void a_new_cluster_has_all_members_and_a_token_of_its_own() {
         RestoredCluster cluster = cluster(false, a, b, c);
-        assertThat(cluster.initialCluster())
-                .isEqualTo("a=http://a:2380,b=http://b:2380,c=http://c:2380");
+        assertThat(cluster.initialCluster()).isEqualTo("a=http://a:2380,b=http://b:2380,c=http://c:2380");
         assertThat(first).startsWith("restored-").endsWith("-20261224T013028Z");
         assertThat(cluster.problems()).isEmpty();
     }
@@ -37,7 +35,8 @@ final class RestoredClusterTest {
     void a_run_that_was_interrupted_resumes_with_its_cluster() {
         assertThat(later(false, a.prepared(first), b, c)).isEqualTo(first);
         assertThat(later(false, a.restored(first), b.prepared(first), c)).isEqualTo(first);
-        assertThat(later(false, started(a), b.restored(first), c.restored(first))).isEqualTo(first);
+        assertThat(later(false, started(a), b.restored(first), c.restored(first)))
+                .isEqualTo(first);
         assertThat(later(true, started(a), started(b), c.prepared(first))).isEqualTo(first);
     }
 
@@ -110,8 +109,7 @@ final class RestoredClusterTest {
     @Test
     void data_of_a_newer_etcd_is_reported_without_a_text_beside_it() {
         for (int minor = 5; minor <= 7; minor++) {
-            SnapshotSummary plain =
-                    snapshot(Optional.empty(), Optional.of(new MinorVersion(3, minor)));
+            SnapshotSummary plain = snapshot(Optional.empty(), Optional.of(new MinorVersion(3, minor)));
             assertThat(a.blocker(plain).isPresent()).isEqualTo(minor == 7);
         }
     }
@@ -139,19 +137,20 @@ final class RestoredClusterTest {
     /** Often left over from the first try to get the cluster back. */
     @Test
     void one_that_would_make_a_cluster_of_its_own_is_not_started() {
-        assertThat(cluster(false, a, member("b", Map.of(), "--force-new-cluster"), c).problems())
+        assertThat(cluster(false, a, member("b", Map.of(), "--force-new-cluster"), c)
+                        .problems())
                 .singleElement()
                 .extracting(ClusterProblem::seen)
                 .asString()
                 .contains("force-new-cluster");
-        assertThat(cluster(false, a, member("b", Map.of(), "--force-new-cluster=false")).problems())
+        assertThat(cluster(false, a, member("b", Map.of(), "--force-new-cluster=false"))
+                        .problems())
                 .isEmpty();
         assertThat(cluster(false, member("a", Map.of(), "--force-new-cluster")).problems())
                 .isEmpty();
     }
 
-    private static SnapshotSummary snapshot(
-            Optional<MinorVersion> member, Optional<MinorVersion> storage) {
+    private static SnapshotSummary snapshot(Optional<MinorVersion> member, Optional<MinorVersion> storage) {
         return RestoreFixtures.snapshot(member, storage, Optional.empty());
     }
 
@@ -180,20 +179,16 @@ final class RestoredClusterTest {
         return member(name, more, flag, "http://" + name + ":2380");
     }
 
-    private static MemberToRestore member(
-            String name, Map<String, String> more, String flag, String url) {
+    private static MemberToRestore member(String name, Map<String, String> more, String flag, String url) {
         Map<String, String> state = new HashMap<>(Map.of("free", "1000"));
         state.putAll(more);
-        DiscoveredMember member =
-                TestMember.of(
-                        TestMember.unit(
-                                """
-                                [Service]
-                                ExecStart=/usr/bin/etcd --name %1$s --data-dir /data --initial-advertise-peer-urls %3$s %2$s
-                                """
-                                        .formatted(name, flag, url)),
-                        "program etcd 00 3.6.14 - /usr/bin/etcd",
-                        "program etcdutl 00 3.6.14 - /usr/bin/etcdutl");
+        DiscoveredMember member = TestMember.of(
+                TestMember.unit("""
+                    [Service]
+                    ExecStart=/usr/bin/etcd --name %1$s --data-dir /data --initial-advertise-peer-urls %3$s %2$s
+                    """.formatted(name, flag, url)),
+                "program etcd 00 3.6.14 - /usr/bin/etcd",
+                "program etcdutl 00 3.6.14 - /usr/bin/etcdutl");
         return new MemberToRestore(name, member, state, StoredData.NONE);
     }
 }

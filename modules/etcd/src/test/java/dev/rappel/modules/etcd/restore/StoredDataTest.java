@@ -3,8 +3,8 @@ package dev.rappel.modules.etcd.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Script;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +18,8 @@ final class StoredDataTest {
     private static final String WAL_HEAD =
             "BAAAAAAAAIQIBBAAAAAAAB8AAAAAAACBCAEQzq+YgwoaFQjoio6UpZ3FiewBELCz9Yiv0v6wfwANAAAA";
 
-    @TempDir Path dataDir;
+    @TempDir
+    Path dataDir;
 
     @Test
     void the_ids_are_read_from_the_wal_even_if_the_database_is_damaged() throws Exception {
@@ -52,12 +53,7 @@ final class StoredDataTest {
     private StoredData read() throws Exception {
         LocalHost host = new LocalHost();
         Script look =
-                ScriptFactory.reading(
-                        ScriptFactory.text(StoredData.class, "look.sh"),
-                        dataDir.toString(),
-                        "",
-                        "");
-        return StoredData.read(
-                host, dataDir.toString(), ScriptFactory.parseOutput(host.run(look), "no answer"));
+                ScriptFactory.reading(ScriptFactory.text(StoredData.class, "look.sh"), dataDir.toString(), "", "");
+        return StoredData.read(host, dataDir.toString(), ScriptFactory.parseOutput(host.run(look), "no answer"));
     }
 }

@@ -13,22 +13,20 @@ public final class Recorded {
     /** Numbers are unsigned, and what is missing was not sent. */
     public static MemberStatus status(JsonNode told) throws IOException {
         JsonNode header = told.path("header");
-        return MemberStatus.of(
-                StatusResponse.newBuilder()
-                        .setHeader(
-                                ResponseHeader.newBuilder()
-                                        .setClusterId(number(header, "cluster_id"))
-                                        .setMemberId(number(header, "member_id"))
-                                        .setRevision(number(header, "revision"))
-                                        .setRaftTerm(number(header, "raft_term")))
-                        .setVersion(told.path("version").textValue())
-                        .setDbSize(number(told, "dbSize"))
-                        .setLeader(number(told, "leader"))
-                        .setRaftIndex(number(told, "raftIndex"))
-                        .setRaftTerm(number(told, "raftTerm"))
-                        .setRaftAppliedIndex(number(told, "raftAppliedIndex"))
-                        .setDbSizeInUse(number(told, "dbSizeInUse"))
-                        .build());
+        return MemberStatus.of(StatusResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder()
+                        .setClusterId(number(header, "cluster_id"))
+                        .setMemberId(number(header, "member_id"))
+                        .setRevision(number(header, "revision"))
+                        .setRaftTerm(number(header, "raft_term")))
+                .setVersion(told.path("version").textValue())
+                .setDbSize(number(told, "dbSize"))
+                .setLeader(number(told, "leader"))
+                .setRaftIndex(number(told, "raftIndex"))
+                .setRaftTerm(number(told, "raftTerm"))
+                .setRaftAppliedIndex(number(told, "raftAppliedIndex"))
+                .setDbSizeInUse(number(told, "dbSizeInUse"))
+                .build());
     }
 
     public static DataHash hash(JsonNode told) {

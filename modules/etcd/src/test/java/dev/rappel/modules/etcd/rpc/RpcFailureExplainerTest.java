@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The advice names variables that the shipped playbooks take. */
 final class RpcFailureExplainerTest {
     static Failure explain(Status status) {
-        Endpoint endpoint =
-                new Endpoint("127.0.0.1", 2379, "127.0.0.1", Optional.empty(), Optional.empty());
+        Endpoint endpoint = new Endpoint("127.0.0.1", 2379, "127.0.0.1", Optional.empty(), Optional.empty());
         return new RpcFailureExplainer("h1", endpoint)
                 .of("report its status", status.asRuntimeException(), Optional.empty());
     }
@@ -40,8 +39,7 @@ final class RpcFailureExplainerTest {
     void a_rejected_client_certificate_is_named() {
         assertThat(helpAfter("(certificate_expired) Received fatal alert: certificate_expired"))
                 .startsWith("renew the file in etcd_client_cert");
-        assertThat(helpAfter("(unknown_ca) Received fatal alert: unknown_ca"))
-                .startsWith("set etcd_client_cert ");
+        assertThat(helpAfter("(unknown_ca) Received fatal alert: unknown_ca")).startsWith("set etcd_client_cert ");
     }
 
     @Test
@@ -57,7 +55,8 @@ final class RpcFailureExplainerTest {
                 "UNAVAILABLE; etcdserver: no leader; NO_LEADER",
                 "UNAVAILABLE; etcdserver: request timed out, possibly due to connection lost; REQUEST_TIMED_OUT",
                 "UNAVAILABLE; etcdserver: rpc not supported for learner; NOT_SUPPORTED_FOR_LEARNER",
-                "FAILED_PRECONDITION; etcdserver: can only promote a learner member which is in sync with leader; LEARNER_NOT_READY",
+                "FAILED_PRECONDITION; etcdserver: can only promote a learner member which is in sync with leader;"
+                        + " LEARNER_NOT_READY",
                 "FAILED_PRECONDITION; etcdserver: can only promote a learner member; OTHER",
                 "PERMISSION_DENIED; etcdserver: permission denied; PERMISSION_DENIED",
                 "RESOURCE_EXHAUSTED; etcdserver: mvcc: database space exceeded; NO_SPACE",
@@ -72,23 +71,14 @@ final class RpcFailureExplainerTest {
     void transport_errors_get_their_reason_and_anything_else_is_unknown() {
         assertThat(explain(Status.DEADLINE_EXCEEDED).reason()).isEqualTo(RpcReason.TIMEOUT);
         assertThat(explain(Status.UNAVAILABLE).reason()).isEqualTo(RpcReason.CONNECTION_CLOSED);
-        assertThat(
-                        explain(
-                                        Status.UNAVAILABLE.withCause(
-                                                new SSLHandshakeException("bad_certificate")))
-                                .reason())
+        assertThat(explain(Status.UNAVAILABLE.withCause(new SSLHandshakeException("bad_certificate")))
+                        .reason())
                 .isEqualTo(RpcReason.TLS);
-        assertThat(
-                        explain(
-                                        Status.UNAVAILABLE.withCause(
-                                                new SslHandshakeTimeoutException("10 s")))
-                                .reason())
+        assertThat(explain(Status.UNAVAILABLE.withCause(new SslHandshakeTimeoutException("10 s")))
+                        .reason())
                 .isEqualTo(RpcReason.TIMEOUT);
-        assertThat(
-                        explain(
-                                        Status.UNKNOWN.withDescription(
-                                                "open /var/lib/etcd: permission denied"))
-                                .reason())
+        assertThat(explain(Status.UNKNOWN.withDescription("open /var/lib/etcd: permission denied"))
+                        .reason())
                 .isEqualTo(Failure.Reason.UNKNOWN);
     }
 }

@@ -17,10 +17,7 @@ final class TimeLimitHelpTest {
     }
 
     private static Failure named(Status status) {
-        Failure failure =
-                Failure.of(Failure.Kind.FAILED, "no hash")
-                        .why("away")
-                        .cause(status.asRuntimeException());
+        Failure failure = Failure.of(Failure.Kind.FAILED, "no hash").why("away").cause(status.asRuntimeException());
         return TimeLimitHelp.of(failure, Duration.ofMinutes(10), "etcd_hash_timeout");
     }
 }

@@ -16,29 +16,23 @@ import org.junit.jupiter.api.Test;
  */
 final class WebTest {
     private static final byte[] VERSION =
-            "{\"etcdserver\":\"3.6.14\",\"etcdcluster\":\"3.6.0\"}"
-                    .getBytes(StandardCharsets.UTF_8);
+            "{\"etcdserver\":\"3.6.14\",\"etcdcluster\":\"3.6.0\"}".getBytes(StandardCharsets.UTF_8);
 
     @Test
     void the_clusters_version_is_asked_where_the_member_answers_such_requests() throws Exception {
         InetAddress here = InetAddress.getLoopbackAddress();
         HttpServer web = HttpServer.create(new InetSocketAddress(here, 0), 0);
-        web.createContext(
-                "/version",
-                exchange -> {
-                    exchange.sendResponseHeaders(200, VERSION.length);
-                    exchange.getResponseBody().write(VERSION);
-                    exchange.close();
-                });
+        web.createContext("/version", exchange -> {
+            exchange.sendResponseHeaders(200, VERSION.length);
+            exchange.getResponseBody().write(VERSION);
+            exchange.close();
+        });
         web.start();
         try (ServerSocket grpc = new ServerSocket(0, 5, here);
-                EtcdClient rpc =
-                        EtcdClient.open(
-                                new LocalHost(),
-                                at(
-                                        grpc.getLocalPort(),
-                                        Optional.of(at(web.getAddress().getPort()))),
-                                Optional.empty())) {
+                EtcdClient rpc = EtcdClient.open(
+                        new LocalHost(),
+                        at(grpc.getLocalPort(), Optional.of(at(web.getAddress().getPort()))),
+                        Optional.empty())) {
             assertThat(rpc.clusterVersion()).isEqualTo("3.6.0");
         } finally {
             web.stop(0);

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class SnapshotFileTest {
     private static final int PAGE = 4096;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void accepts_an_intact_snapshot() throws Exception {
@@ -125,8 +126,7 @@ final class SnapshotFileTest {
     void a_file_without_a_tree_does_not_open() throws Exception {
         SnapshotFile file = SnapshotFile.verified(write(signed(database(4, 4))));
         assertThatThrownBy(file::backend)
-                .isInstanceOfSatisfying(
-                        Failure.class, f -> assertThat(f.why()).contains("not a valid database"));
+                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.why()).contains("not a valid database"));
     }
 
     @Test
@@ -136,13 +136,7 @@ final class SnapshotFileTest {
         bytes.putLong(3 * PAGE + 24, 4).putLong(3 * PAGE + 40, 5);
         leaf(bytes, 4, ascii("alarm"), root(6), ascii("members"), root(7));
         leaf(bytes, 5, ascii("meta"), root(8), ascii("other"), root(8));
-        leaf(
-                bytes,
-                6,
-                new byte[] {8, 5, 16, 1},
-                new byte[0],
-                new byte[] {8, 6, 16, 2},
-                new byte[0]);
+        leaf(bytes, 6, new byte[] {8, 5, 16, 1}, new byte[0], new byte[] {8, 6, 16, 2}, new byte[0]);
         leaf(
                 bytes,
                 7,
@@ -150,20 +144,14 @@ final class SnapshotFileTest {
                 ascii("{\"id\":18446744073709551615,\"peerURLs\":[\"http://a:1\"],\"name\":\"a\"}"),
                 ascii("2"),
                 ascii("{\"id\":2,\"isLearner\":true}"));
-        leaf(
-                bytes,
-                8,
-                ascii("finishedCompactRev"),
-                revision(40),
-                ascii("scheduledCompactRev"),
-                revision(90));
+        leaf(bytes, 8, ascii("finishedCompactRev"), revision(40), ascii("scheduledCompactRev"), revision(90));
 
-        BackendSummary backend = SnapshotFile.verified(write(signed(bytes.array()))).backend();
+        BackendSummary backend =
+                SnapshotFile.verified(write(signed(bytes.array()))).backend();
 
         assertThat(backend.lastKeyRevision()).isOne();
         assertThat(backend.revision()).isEqualTo(90);
-        assertThat(backend.alarms())
-                .containsExactly(new MemberAlarm(5, "NOSPACE"), new MemberAlarm(6, "CORRUPT"));
+        assertThat(backend.alarms()).containsExactly(new MemberAlarm(5, "NOSPACE"), new MemberAlarm(6, "CORRUPT"));
         assertThat(backend.members())
                 .containsExactly(
                         new ListedMember(-1, "a", List.of("http://a:1"), List.of(), false),
@@ -203,8 +191,7 @@ final class SnapshotFileTest {
     @Test
     void other_compression_is_named() {
         assertThatThrownBy(() -> open(write(HexFormat.of().parseHex("28b52ffd00"))))
-                .isInstanceOfSatisfying(
-                        Failure.class, f -> assertThat(f.help()).contains("zstd -d"));
+                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.help()).contains("zstd -d"));
     }
 
     private SnapshotSummary open(Path file) throws Exception {
@@ -229,14 +216,16 @@ final class SnapshotFileTest {
     }
 
     private static byte[] root(long page) {
-        return ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN).putLong(page).array();
+        return ByteBuffer.allocate(16)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(page)
+                .array();
     }
 
     /**
      * Two entries, as bbolt writes them: where each is, counted from its element, and its sizes.
      */
-    private static void leaf(
-            ByteBuffer bytes, int page, byte[] key, byte[] value, byte[] next, byte[] last) {
+    private static void leaf(ByteBuffer bytes, int page, byte[] key, byte[] value, byte[] next, byte[] last) {
         int at = page * PAGE;
         bytes.putShort(at + 8, (short) 2).putShort(at + 10, (short) 2);
         bytes.putInt(at + 20, 32).putInt(at + 24, key.length).putInt(at + 28, value.length);

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class SnapshotRetentionTest {
     private static final String STEM = "etcd-9";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private Path snapshot(String time, long revision, String version) throws IOException {
         Path file = folder.resolve(STEM + "-" + time + "-" + revision + ".db");

@@ -10,24 +10,22 @@ import org.junit.jupiter.api.Test;
 final class DatabaseUsageTest {
     private static final long MB = 1_000_000;
 
-    private static Optional<DatabaseUsage> usage(
-            long size, long inUse, String quota, long compacted) {
-        MemberStatus status =
-                new MemberStatus(
-                        0xab,
-                        1,
-                        "3.5.36",
-                        1,
-                        1,
-                        1,
-                        1,
-                        37,
-                        size * MB,
-                        inUse * MB,
-                        false,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty());
+    private static Optional<DatabaseUsage> usage(long size, long inUse, String quota, long compacted) {
+        MemberStatus status = new MemberStatus(
+                0xab,
+                1,
+                "3.5.36",
+                1,
+                1,
+                1,
+                1,
+                37,
+                size * MB,
+                inUse * MB,
+                false,
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
         return DatabaseUsage.of(
                 "etcd1",
                 status,
@@ -41,8 +39,7 @@ final class DatabaseUsageTest {
 
     @Test
     void the_warning_names_what_frees_the_space() {
-        assertThat(warning(36, 0))
-                .contains("75% of its quota", "36 revisions", "etcd_compact=true");
+        assertThat(warning(36, 0)).contains("75% of its quota", "36 revisions", "etcd_compact=true");
         assertThat(warning(2, 37)).contains("34 MB of it is unused").doesNotContain("etcd_compact");
         assertThat(warning(36, 37)).contains("delete keys or raise quota-backend-bytes");
     }
@@ -55,7 +52,8 @@ final class DatabaseUsageTest {
 
     @Test
     void a_small_file_or_a_disabled_quota_gives_no_warning() {
-        assertThat(usage(36, 1, "2.147483648e+09", 0).orElseThrow().isNearQuota()).isFalse();
+        assertThat(usage(36, 1, "2.147483648e+09", 0).orElseThrow().isNearQuota())
+                .isFalse();
         assertThat(usage(36, 1, "-1", 0)).isEmpty();
     }
 }

@@ -6,8 +6,8 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.DataSize;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.testkit.LocalHost;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
@@ -28,29 +28,25 @@ final class DefragModuleTest {
     private static final class Learner extends MaintenanceGrpc.MaintenanceImplBase {
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> answer) {
-            answer.onNext(
-                    StatusResponse.newBuilder()
-                            .setVersion("3.6.14")
-                            .setDbSize(5 * GB)
-                            .setDbSizeInUse(GB)
-                            .setIsLearner(true)
-                            .build());
+            answer.onNext(StatusResponse.newBuilder()
+                    .setVersion("3.6.14")
+                    .setDbSize(5 * GB)
+                    .setDbSizeInUse(GB)
+                    .setIsLearner(true)
+                    .build());
             answer.onCompleted();
         }
     }
 
     @Test
     void a_learner_is_left_as_it_is() throws Exception {
-        Server server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(new Learner())
-                        .build()
-                        .start();
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new Learner())
+                .build()
+                .start();
         try {
             ModuleCall<DefragArguments> call = call("http://127.0.0.1:" + server.getPort());
-            var look =
-                    (ObservationMethod.Direct<DefragModule.State>) new DefragModule().observe(call);
+            var look = (ObservationMethod.Direct<DefragModule.State>) new DefragModule().observe(call);
             assertThat(new DefragModule().diff(look.look().at(new LocalHost()), call))
                     .isInstanceOf(Change.None.class);
         } finally {
@@ -62,23 +58,18 @@ final class DefragModuleTest {
     void a_disk_that_cannot_hold_both_files_is_not_filled() {
         assertThat(change(OptionalLong.of(2 * GB)))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        no -> assertThat(no.why()).contains("on the member's disk"));
+                        Change.Blocked.class, no -> assertThat(no.why()).contains("on the member's disk"));
         assertThat(change(OptionalLong.of(4 * GB))).isInstanceOf(Change.Some.class);
         assertThat(change(OptionalLong.empty())).isInstanceOf(Change.Some.class);
     }
 
     private static Change<DefragModule.State> change(OptionalLong free) {
-        return new DefragModule()
-                .diff(
-                        new DefragModule.State(5 * GB, 2 * GB, true, free),
-                        call("http://127.0.0.1:1"));
+        return new DefragModule().diff(new DefragModule.State(5 * GB, 2 * GB, true, free), call("http://127.0.0.1:1"));
     }
 
     private static ModuleCall<DefragArguments> call(String endpoint) {
         return ModuleCall.of(
-                new DefragArguments(
-                        new DataSize(GB, "1GB"), false, Duration.ofSeconds(9), access(endpoint)));
+                new DefragArguments(new DataSize(GB, "1GB"), false, Duration.ofSeconds(9), access(endpoint)));
     }
 
     static MemberAccess access(String endpoint) {

@@ -25,11 +25,10 @@ final class SpaceAlarmModuleTest {
     private static final class Member extends MaintenanceGrpc.MaintenanceImplBase {
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> answer) {
-            answer.onNext(
-                    StatusResponse.newBuilder()
-                            .setVersion("3.6.14")
-                            .setDbSize(2_000_000_000)
-                            .build());
+            answer.onNext(StatusResponse.newBuilder()
+                    .setVersion("3.6.14")
+                    .setDbSize(2_000_000_000)
+                    .build());
             answer.onCompleted();
         }
 
@@ -43,36 +42,25 @@ final class SpaceAlarmModuleTest {
     /** Refuses as etcd does while its database is at the quota (api/v3rpc/quota.go). */
     private static final class Full extends LeaseGrpc.LeaseImplBase {
         @Override
-        public void leaseGrant(
-                LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> answer) {
-            answer.onError(
-                    Status.RESOURCE_EXHAUSTED
-                            .withDescription("etcdserver: mvcc: database space exceeded")
-                            .asRuntimeException());
+        public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> answer) {
+            answer.onError(Status.RESOURCE_EXHAUSTED
+                    .withDescription("etcdserver: mvcc: database space exceeded")
+                    .asRuntimeException());
         }
     }
 
     @Test
     void reports_a_database_that_is_still_too_large() throws Exception {
-        Server server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(new Member())
-                        .addService(new Full())
-                        .build()
-                        .start();
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new Member())
+                .addService(new Full())
+                .build()
+                .start();
         try {
-            ModuleCall<SpaceAlarmArguments> call =
-                    ModuleCall.of(
-                            new SpaceAlarmArguments(
-                                    DefragModuleTest.access(
-                                            "http://127.0.0.1:" + server.getPort())));
-            assertThatThrownBy(() ->
-                            new SpaceAlarmModule()
-                                    .act(
-                                            new LocalHost(),
-                                            call,
-                                            Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", "off")))
+            ModuleCall<SpaceAlarmArguments> call = ModuleCall.of(
+                    new SpaceAlarmArguments(DefragModuleTest.access("http://127.0.0.1:" + server.getPort())));
+            assertThatThrownBy(() -> new SpaceAlarmModule()
+                            .act(new LocalHost(), call, Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", "off")))
                     .hasMessageContaining("the NOSPACE alarm was raised again")
                     .hasMessageContaining("2 GB");
         } finally {

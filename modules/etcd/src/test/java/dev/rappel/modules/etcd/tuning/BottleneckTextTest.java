@@ -15,41 +15,31 @@ final class BottleneckTextTest {
      * @param fsync the bucket that all writes to the log are in, in seconds
      */
     private static String verdict(double trip, double ping, String fsync, double late) {
-        MemberMetrics metrics =
-                new MemberMetrics(
-                        Map.of(
-                                TRIPS.formatted("sum"),
-                                trip * 20,
-                                TRIPS.formatted("count"),
-                                20.0,
-                                "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"%s\"}"
-                                        .formatted(fsync),
-                                100.0,
-                                "etcd_server_heartbeat_send_failures_total",
-                                late),
-                        7200);
-        return BottleneckText.of(
-                new MeasureModule.State(
-                        List.of(
-                                new MeasureModule.Measured(
-                                        "etcd1",
-                                        metrics,
-                                        metrics.network(ping),
-                                        ElectionTimers.DEFAULTS))));
+        MemberMetrics metrics = new MemberMetrics(
+                Map.of(
+                        TRIPS.formatted("sum"),
+                        trip * 20,
+                        TRIPS.formatted("count"),
+                        20.0,
+                        "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"%s\"}".formatted(fsync),
+                        100.0,
+                        "etcd_server_heartbeat_send_failures_total",
+                        late),
+                7200);
+        return BottleneckText.of(new MeasureModule.State(
+                List.of(new MeasureModule.Measured("etcd1", metrics, metrics.network(ping), ElectionTimers.DEFAULTS))));
     }
 
     @Test
     void each_has_a_name() {
         assertThat(verdict(0.001, 1, "0.008", 9)).isEqualTo("network and disks are fast enough");
-        assertThat(verdict(0.2, 190, "0.008", 0))
-                .isEqualTo("the network is slow: a round trip takes 200 ms");
+        assertThat(verdict(0.2, 190, "0.008", 0)).isEqualTo("the network is slow: a round trip takes 200 ms");
         assertThat(verdict(0.001, 1, "0.128", 900))
-                .isEqualTo(
-                        "the disk of etcd1 is slow: 1 % of the writes to the log take more than 64 ms\nlonger timers do not fix a slow disk");
+                .isEqualTo("the disk of etcd1 is slow: 1 % of the writes to the log take more than 64 ms\n"
+                        + "longer timers do not fix a slow disk");
         assertThat(verdict(0.001, 1, "0.008", 900))
-                .isEqualTo(
-                        "etcd1 is busy: it sends 450 heartbeats an hour late\n"
-                                + "longer timers only hide a busy machine");
+                .isEqualTo("etcd1 is busy: it sends 450 heartbeats an hour late\n"
+                        + "longer timers only hide a busy machine");
         assertThat(verdict(0.2, 1, "0.008", 0))
                 .startsWith("members are busy: they answer after 200 ms, packets take 1.0 ms");
     }

@@ -17,11 +17,11 @@ final class ElectionTimersTest {
 
     @Test
     void slower_and_faster_timers_take_two_passes() {
-        assertThat(SLOW.from(three(ElectionTimers.DEFAULTS)))
-                .containsExactly(new ElectionTimers(100, 2500), SLOW);
+        assertThat(SLOW.from(three(ElectionTimers.DEFAULTS))).containsExactly(new ElectionTimers(100, 2500), SLOW);
         assertThat(ElectionTimers.DEFAULTS.from(three(SLOW)))
                 .containsExactly(new ElectionTimers(100, 2500), ElectionTimers.DEFAULTS);
-        assertThat(new ElectionTimers(150, 1500).from(three(ElectionTimers.DEFAULTS))).hasSize(1);
+        assertThat(new ElectionTimers(150, 1500).from(three(ElectionTimers.DEFAULTS)))
+                .hasSize(1);
     }
 
     @Test
@@ -33,7 +33,8 @@ final class ElectionTimersTest {
                 now.add(any(random));
             }
             // Members of a cluster that works get on with each other.
-            long slowest = now.stream().mapToLong(ElectionTimers::heartbeat).max().orElseThrow();
+            long slowest =
+                    now.stream().mapToLong(ElectionTimers::heartbeat).max().orElseThrow();
             if (now.stream().anyMatch(t -> t.election() < 5 * slowest)) {
                 continue;
             }
@@ -65,7 +66,9 @@ final class ElectionTimersTest {
                 .isEqualTo(ElectionTimers.describeRoundTrip(148))
                 .isEqualTo("round trips between members take 100 to 150 ms");
         for (double roundTrip = 0.1; roundTrip <= 5000; roundTrip++) {
-            assertThat(ElectionTimers.of(roundTrip).suit(roundTrip)).as("%s", roundTrip).isTrue();
+            assertThat(ElectionTimers.of(roundTrip).suit(roundTrip))
+                    .as("%s", roundTrip)
+                    .isTrue();
         }
     }
 }

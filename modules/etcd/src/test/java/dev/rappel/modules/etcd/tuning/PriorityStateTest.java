@@ -18,10 +18,10 @@ final class PriorityStateTest {
 
     @Test
     void one_thread_without_its_priority_is_enough() throws Exception {
-        PriorityState state =
-                state("pid=7", "io=best-effort: prio 0", "nice=-10,0", "nice_allowed=yes");
+        PriorityState state = state("pid=7", "io=best-effort: prio 0", "nice=-10,0", "nice_allowed=yes");
         assertThat(state.missing(WANTED)).containsExactly("Nice -10,0 → -10");
-        assertThat(state.with(new PriorityArguments(WANTED, "etcd")).missing(WANTED)).isEmpty();
+        assertThat(state.with(new PriorityArguments(WANTED, "etcd")).missing(WANTED))
+                .isEmpty();
     }
 
     @Test
@@ -45,9 +45,7 @@ final class PriorityStateTest {
     @Test
     void only_priorities_of_a_unit_are_taken() {
         for (Map<String, String> wrong :
-                Map.of("Nice", "-21", "IOWeight", "0", "ExecStart", "x", "IOSchedulingClass", "2")
-                        .entrySet()
-                        .stream()
+                Map.of("Nice", "-21", "IOWeight", "0", "ExecStart", "x", "IOSchedulingClass", "2").entrySet().stream()
                         .map(Map::ofEntries)
                         .toList()) {
             assertThatThrownBy(() -> new PriorityArguments(wrong, "etcd"))

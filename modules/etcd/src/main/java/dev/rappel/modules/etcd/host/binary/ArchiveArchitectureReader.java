@@ -30,9 +30,7 @@ public final class ArchiveArchitectureReader {
             }
             return machine(header);
         } catch (IOException e) {
-            throw Failure.of(
-                            Failure.Kind.INVALID,
-                            "cannot read the etcd binary in " + archive.file())
+            throw Failure.of(Failure.Kind.INVALID, "cannot read the etcd binary in " + archive.file())
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }

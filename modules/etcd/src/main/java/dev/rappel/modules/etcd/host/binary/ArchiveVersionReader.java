@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
  * wrong archive is rejected before anything is uploaded.
  */
 public final class ArchiveVersionReader {
-    private static final Pattern RELEASE_DIRECTORY =
-            Pattern.compile("(?:\\./)?etcd-v([0-9][^/]*?)-linux-.*");
+    private static final Pattern RELEASE_DIRECTORY = Pattern.compile("(?:\\./)?etcd-v([0-9][^/]*?)-linux-.*");
 
     private static final Pattern TAG = Pattern.compile(":v?(\\d+\\.\\d+\\.\\d+)[^:/]*$");
 
@@ -30,7 +29,8 @@ public final class ArchiveVersionReader {
         try {
             return of(ReleaseTarReader.first(archive.file()));
         } catch (IOException e) {
-            throw LocalRelease.unreadable(archive.file(), String.valueOf(e.getMessage())).cause(e);
+            throw LocalRelease.unreadable(archive.file(), String.valueOf(e.getMessage()))
+                    .cause(e);
         }
     }
 
@@ -59,13 +59,8 @@ public final class ArchiveVersionReader {
         String version = wanted.written().replaceFirst("^v", "");
         if (isMinor(wanted)) {
             if (found.isEmpty()) {
-                throw Failure.of(
-                                Failure.Kind.INVALID,
-                                archive.file() + " does not identify its etcd patch release")
-                        .help(
-                                "specify the full version, such as -e etcd_target="
-                                        + version
-                                        + ".14");
+                throw Failure.of(Failure.Kind.INVALID, archive.file() + " does not identify its etcd patch release")
+                        .help("specify the full version, such as -e etcd_target=" + version + ".14");
             }
             if (MinorVersion.of(found.get()).equals(MinorVersion.of(wanted))) {
                 return found.get();
@@ -73,9 +68,8 @@ public final class ArchiveVersionReader {
         }
         if (found.filter(v -> !v.equals(wanted)).isPresent()) {
             // Don't suggest an older patch: the requested one may have a required fix.
-            boolean newerPatch =
-                    MinorVersion.of(found.get()).equals(MinorVersion.of(wanted))
-                            && found.get().compareTo(wanted) > 0;
+            boolean newerPatch = MinorVersion.of(found.get()).equals(MinorVersion.of(wanted))
+                    && found.get().compareTo(wanted) > 0;
             throw Failure.of(
                             Failure.Kind.INVALID,
                             archive.file()
@@ -84,14 +78,13 @@ public final class ArchiveVersionReader {
                                     + ", but "
                                     + version
                                     + " was requested")
-                    .help(
-                            "pass the archive of "
-                                    + version
-                                    + ": -e etcd_archive=…"
-                                    + (newerPatch
-                                            ? "; or use this release: -e etcd_target="
-                                                    + found.get().written()
-                                            : ""));
+                    .help("pass the archive of "
+                            + version
+                            + ": -e etcd_archive=…"
+                            + (newerPatch
+                                    ? "; or use this release: -e etcd_target="
+                                            + found.get().written()
+                                    : ""));
         }
         return wanted;
     }

@@ -12,37 +12,40 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.binary}. */
 public record BinaryArguments(
-        @Doc(
-                        "The version to install. With only a minor version, the patch release is taken from the archive.")
-                @ExampleValue("3.6.14")
-                VersionNumber version,
-        @Doc(
-                        "The official release `.tar.gz` on the control machine. With `back` it is used only if the host has no previous etcd binary, or only one that may crash at startup: 3.7.0 to 3.7.3, after running 3.5.")
-                @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
-                @InterpretedAs(ArgumentTextKind.FILE)
-                Optional<String> archive,
-        @Doc(
-                        "`true`: only upload the binaries and verify that they run on the host. `false`: also install them.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean stage,
-        @Doc(
-                        "`true`: roll back to the previous binaries. Binaries already at that minor version are kept, whatever their patch release; the others are restored from the copies saved when they were replaced.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean back,
-        @Doc(
-                        "For a static pod: the etcd image. Default: the image in the manifest, tagged with the version and `-0`.")
-                @DefaultFromVariable("etcd_image")
-                @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
-                Optional<String> image,
-        @Doc(
-                        "A `docker save` archive of that image on the control machine, for hosts that cannot reach the registry.")
-                @ExampleValue("etcd-3.6.17.tar")
-                @InterpretedAs(ArgumentTextKind.FILE)
-                Optional<String> imageArchive,
+        @Doc("The version to install. With only a minor version, the patch release is taken from the archive.")
+        @ExampleValue("3.6.14")
+        VersionNumber version,
+
+        @Doc("The official release `.tar.gz` on the control machine. With `back` it is used only if the host has no"
+                + " previous etcd binary, or only one that may crash at startup: 3.7.0 to 3.7.3, after running"
+                + " 3.5.")
+        @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
+        @InterpretedAs(ArgumentTextKind.FILE)
+        Optional<String> archive,
+
+        @Doc("`true`: only upload the binaries and verify that they run on the host. `false`: also install them.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean stage,
+
+        @Doc("`true`: roll back to the previous binaries. Binaries already at that minor version are kept, whatever"
+                + " their patch release; the others are restored from the copies saved when they were replaced.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean back,
+
+        @Doc("For a static pod: the etcd image. Default: the image in the manifest, tagged with the version and `-0`.")
+        @DefaultFromVariable("etcd_image")
+        @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
+        Optional<String> image,
+
+        @Doc("A `docker save` archive of that image on the control machine, for hosts that cannot reach the registry.")
+        @ExampleValue("etcd-3.6.17.tar")
+        @InterpretedAs(ArgumentTextKind.FILE)
+        Optional<String> imageArchive,
+
         @Doc("The systemd unit of etcd, used to locate the installed binaries.")
-                @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
-                @DefaultValue("etcd")
-                @ExampleValue("etcd")
-                String unit) {}
+        @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
+        @DefaultValue("etcd")
+        @ExampleValue("etcd")
+        String unit) {}

@@ -35,32 +35,25 @@ import java.util.Set;
 
 /** Stages or installs the binaries of an etcd release on a host. */
 public final class BinaryModule implements Module<BinaryArguments, BinaryState> {
-    public static final ModuleSpec<BinaryArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.binary",
-                            BinaryArguments.class,
-                            """
-                            Stages or installs etcd, etcdctl and etcdutl from a release. The binaries are \
-                            uploaded, verified by checksum and test-run on the host before anything is \
-                            replaced. Each is replaced by an atomic rename, and the old one is kept next to \
-                            it, such as `etcd.3.7.1`. A missing etcdutl is installed next to etcd, except in \
-                            a downgrade. The member keeps running the old binary until `etcd.start`.\
-                            """,
-                            """
-                            - name: etcd 3.6.14 is installed
-                              etcd.binary:
-                                version: 3.6.14
-                                archive: etcd-v3.6.14-linux-amd64.tar.gz
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "path", ValueType.Simple.TEXT, "The path of the etcd binary."),
-                            new DeclaredOutput(
-                                    "installed", ValueType.Simple.TEXT, "The installed version."),
-                            new DeclaredOutput(
-                                    "shared",
-                                    new ValueType.ListType(ValueType.Simple.TEXT),
-                                    "Other units that run the same binary."));
+    public static final ModuleSpec<BinaryArguments> SPEC = ModuleSpec.of("etcd.binary", BinaryArguments.class, """
+        Stages or installs etcd, etcdctl and etcdutl from a release. The binaries are \
+        uploaded, verified by checksum and test-run on the host before anything is \
+        replaced. Each is replaced by an atomic rename, and the old one is kept next to \
+        it, such as `etcd.3.7.1`. A missing etcdutl is installed next to etcd, except in \
+        a downgrade. The member keeps running the old binary until `etcd.start`.\
+        """, """
+        - name: etcd 3.6.14 is installed
+          etcd.binary:
+            version: 3.6.14
+            archive: etcd-v3.6.14-linux-amd64.tar.gz
+        """)
+            .results(
+                    new DeclaredOutput("path", ValueType.Simple.TEXT, "The path of the etcd binary."),
+                    new DeclaredOutput("installed", ValueType.Simple.TEXT, "The installed version."),
+                    new DeclaredOutput(
+                            "shared",
+                            new ValueType.ListType(ValueType.Simple.TEXT),
+                            "Other units that run the same binary."));
 
     /** Declares that the binaries of a version are staged on the host. */
     private record Staged(String version) implements Effect {}
@@ -83,20 +76,15 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     @Override
     public ObservationMethod<BinaryState> observe(ModuleCall<BinaryArguments> call) {
         String unit = call.args().unit();
-        return new ObservationMethod.Scripted<>(
-                discovery.ask(unit),
-                reply -> {
-                    DiscoveredMember member = discovery.answer(unit, reply);
-                    Optional<BinaryState> before =
-                            call.args().back() ? before(member, call) : Optional.empty();
-                    return before.isPresent()
-                            ? before.get()
-                            : programs(member).wanted(member, call);
-                });
+        return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> {
+            DiscoveredMember member = discovery.answer(unit, reply);
+            Optional<BinaryState> before = call.args().back() ? before(member, call) : Optional.empty();
+            return before.isPresent() ? before.get() : programs(member).wanted(member, call);
+        });
     }
 
-    private static Optional<BinaryState> before(
-            DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
+    private static Optional<BinaryState> before(DiscoveredMember member, ModuleCall<BinaryArguments> call)
+            throws Failure {
         MinorVersion minor = MinorVersion.of(call.args().version());
         return RollbackVersion.isSuperseded(member, minor, ArchiveVersionReader.given(call))
                 ? Optional.empty()
@@ -115,12 +103,10 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     @Override
-    public BinaryState predict(
-            BinaryState observed, ModuleCall<BinaryArguments> call, List<Act> earlier) {
-        boolean staged =
-                earlier.stream()
-                        .flatMap(act -> act.effects(Staged.class))
-                        .anyMatch(new Staged(observed.version())::equals);
+    public BinaryState predict(BinaryState observed, ModuleCall<BinaryArguments> call, List<Act> earlier) {
+        boolean staged = earlier.stream()
+                .flatMap(act -> act.effects(Staged.class))
+                .anyMatch(new Staged(observed.version())::equals);
         return staged ? promised(observed, false, Optional.empty()) : observed;
     }
 
@@ -149,10 +135,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         }
         List<Act> acts = new ArrayList<>();
         if (mustStage) {
-            acts.add(
-                    programs(state.member())
-                            .stage(state, call)
-                            .having(List.of(new Staged(state.version()))));
+            acts.add(programs(state.member()).stage(state, call).having(List.of(new Staged(state.version()))));
         }
         if (!stage) {
             for (String name : state.outdated()) {
@@ -165,26 +148,18 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                 : new Change.Some<>(acts, promised(state, !stage, etcdutl), Set.of());
     }
 
-    private BinaryState promised(
-            BinaryState state, boolean active, Optional<MissingEtcdutl> etcdutl) {
+    private BinaryState promised(BinaryState state, boolean active, Optional<MissingEtcdutl> etcdutl) {
         Map<String, Program> programs = new HashMap<>(state.member().programs());
         if (active) {
             state.wanted()
-                    .forEach((name, sha256) ->
-                            programs.computeIfPresent(
-                                    name,
-                                    (_, old) ->
-                                            programs(state.member())
-                                                    .installed(old, sha256, state.version())));
+                    .forEach((name, sha256) -> programs.computeIfPresent(
+                            name, (_, old) -> programs(state.member()).installed(old, sha256, state.version())));
         }
         etcdutl.ifPresent(added -> programs.put(MissingEtcdutl.NAME, added.installed()));
         Map<String, Map<String, String>> staged = new HashMap<>(state.member().staged());
         staged.put(state.version(), state.wanted());
         return new BinaryState(
-                state.member().withPrograms(programs, staged),
-                state.version(),
-                state.wanted(),
-                state.kept());
+                state.member().withPrograms(programs, staged), state.version(), state.wanted(), state.kept());
     }
 
     @Override
@@ -193,10 +168,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         if (!stages(act)) {
             MemberScripts.all(
                     host,
-                    act.subject()
-                            + (act.kind() == Act.Kind.CREATE
-                                    ? " was not installed"
-                                    : " was not replaced"),
+                    act.subject() + (act.kind() == Act.Kind.CREATE ? " was not installed" : " was not replaced"),
                     act.steps());
             return ModuleCall.nothing();
         }
@@ -207,11 +179,8 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                         upload.target().substring(upload.target().lastIndexOf('/') + 1),
                         upload.content().sha256());
             }
-            String output =
-                    MemberScripts.one(
-                            host,
-                            "the binaries of etcd " + call.args().version() + " were not staged",
-                            step);
+            String output = MemberScripts.one(
+                    host, "the binaries of etcd " + call.args().version() + " were not staged", step);
             output.lines().forEach(line -> cacheDigest(uploadedDigests, line.split(" ", 3)));
         }
         return ModuleCall.nothing();
@@ -225,8 +194,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     @Override
-    public Undo undo(
-            BinaryState before, ModuleCall<BinaryArguments> call, Change.Some<BinaryState> change) {
+    public Undo undo(BinaryState before, ModuleCall<BinaryArguments> call, Change.Some<BinaryState> change) {
         VersionReplacement programs = programs(before.member());
         List<Step> steps = new ArrayList<>();
         for (Act act : change.acts().reversed()) {
@@ -253,11 +221,10 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     private static Value.ListValue shared(DiscoveredMember member) {
-        return new Value.ListValue(
-                member.others().stream()
-                        .filter(other -> other.endsWith(".service"))
-                        .<Value>map(Value.Text::new)
-                        .toList());
+        return new Value.ListValue(member.others().stream()
+                .filter(other -> other.endsWith(".service"))
+                .<Value>map(Value.Text::new)
+                .toList());
     }
 
     @Override
@@ -267,7 +234,9 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                 .put("path", etcd.map(Program::path).orElse(""))
                 .put(
                         "installed",
-                        etcd.flatMap(Program::version).map(VersionNumber::written).orElse(""))
+                        etcd.flatMap(Program::version)
+                                .map(VersionNumber::written)
+                                .orElse(""))
                 .put("shared", shared(state.member()))
                 .fields();
     }

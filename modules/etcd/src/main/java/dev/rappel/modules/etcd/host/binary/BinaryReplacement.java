@@ -32,18 +32,15 @@ final class BinaryReplacement implements VersionReplacement {
     }
 
     @Override
-    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call)
-            throws Failure {
+    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
         FileContent.Local archive = archive(call);
         VersionNumber version = ArchiveVersionReader.wanted(archive, call.args().version());
         Map<String, String> wanted = new HashMap<>();
-        releases.of(archive)
-                .programs()
-                .forEach((name, content) -> {
-                    if (!call.args().back() || wasChanged(member, name)) {
-                        wanted.put(name, content.sha256());
-                    }
-                });
+        releases.of(archive).programs().forEach((name, content) -> {
+            if (!call.args().back() || wasChanged(member, name)) {
+                wanted.put(name, content.sha256());
+            }
+        });
         return new BinaryState(member, BinaryModule.plain(version), wanted, false);
     }
 
@@ -66,17 +63,12 @@ final class BinaryReplacement implements VersionReplacement {
                                 .archive()
                                 .filter(file -> !file.isEmpty())
                                 .map(file -> file + " cannot be read")
-                                .orElse(
-                                        (back
-                                                        ? "this host has no etcd binary of version "
-                                                        : "no release archive was given for version ")
-                                                + version))
-                .help(
-                        "pass the local archive of %s: -e %s=etcd-v%s….tar.gz"
-                                .formatted(
-                                        version,
-                                        back ? "etcd_old_archive" : "etcd_archive",
-                                        version));
+                                .orElse((back
+                                                ? "this host has no etcd binary of version "
+                                                : "no release archive was given for version ")
+                                        + version))
+                .help("pass the local archive of %s: -e %s=etcd-v%s….tar.gz"
+                        .formatted(version, back ? "etcd_old_archive" : "etcd_archive", version));
     }
 
     @Override
@@ -102,8 +94,7 @@ final class BinaryReplacement implements VersionReplacement {
     /**
      * Returns the upload of a binary from the local cache, which is keyed by the archive's digest.
      */
-    private static Upload upload(
-            ModuleCall<BinaryArguments> call, String folder, String name, String sha256) {
+    private static Upload upload(ModuleCall<BinaryArguments> call, String folder, String name, String sha256) {
         FileContent.Local archive =
                 (FileContent.Local) Objects.requireNonNull(call.contents().get("archive"));
         Path file = LocalRelease.place(archive, name);
@@ -126,42 +117,22 @@ final class BinaryReplacement implements VersionReplacement {
         String source = state.kept() ? old.beside(state.version()) : directory(state) + "/" + name;
         String difference = before + " → " + state.version();
         Map<String, String> versions =
-                Map.of(
-                        "from",
-                        old.version().map(VersionNumber::written).orElse(""),
-                        "to",
-                        state.version());
+                Map.of("from", old.version().map(VersionNumber::written).orElse(""), "to", state.version());
         Optional<VersionLink> turned = turned(old, state.version());
         if (turned.isPresent()) {
             VersionLink link = turned.get();
             Step place =
-                    MemberScripts.run(
-                            "place.sh",
-                            TIMEOUT,
-                            old.path(),
-                            source,
-                            kept(old),
-                            link.path(),
-                            link.target());
+                    MemberScripts.run("place.sh", TIMEOUT, old.path(), source, kept(old), link.path(), link.target());
             // place.sh finds the old binary through the link, so it is switched once all are in
             // place.
-            Act act =
-                    state.isLastBehindLink(name)
-                            ? Act.quiet(
-                                    Act.Kind.CHANGE,
-                                    old.path(),
-                                    difference
-                                            + "; "
-                                            + link.path()
-                                            + " is switched to "
-                                            + link.target(),
-                                    place,
-                                    switchLink(link))
-                            : Act.quiet(
-                                    Act.Kind.CHANGE,
-                                    old.path(),
-                                    difference + " in " + link.target(),
-                                    place);
+            Act act = state.isLastBehindLink(name)
+                    ? Act.quiet(
+                            Act.Kind.CHANGE,
+                            old.path(),
+                            difference + "; " + link.path() + " is switched to " + link.target(),
+                            place,
+                            switchLink(link))
+                    : Act.quiet(Act.Kind.CHANGE, old.path(), difference + " in " + link.target(), place);
             return act.detailing(versions);
         }
         return Act.quiet(
@@ -174,8 +145,7 @@ final class BinaryReplacement implements VersionReplacement {
 
     @Override
     public Program installed(Program old, String sha256, String version) {
-        return new Program(
-                old.path(), sha256, VersionNumber.parse(version), old.kept(), turned(old, version));
+        return new Program(old.path(), sha256, VersionNumber.parse(version), old.kept(), turned(old, version));
     }
 
     @Override
@@ -192,8 +162,7 @@ final class BinaryReplacement implements VersionReplacement {
                                 turned.get().target(),
                                 kept(old),
                                 stays))
-                : List.of(
-                        MemberScripts.run("deactivate.sh", TIMEOUT, old.path(), kept(old), stays));
+                : List.of(MemberScripts.run("deactivate.sh", TIMEOUT, old.path(), kept(old), stays));
     }
 
     /**
@@ -202,10 +171,9 @@ final class BinaryReplacement implements VersionReplacement {
      */
     private static Optional<VersionLink> turned(Program old, String version) {
         return old.link()
-                .flatMap(link ->
-                        old.version()
-                                .map(v -> link.retargeted(v.written(), version))
-                                .filter(turned -> !turned.equals(link)));
+                .flatMap(link -> old.version()
+                        .map(v -> link.retargeted(v.written(), version))
+                        .filter(turned -> !turned.equals(link)));
     }
 
     /**
@@ -219,10 +187,10 @@ final class BinaryReplacement implements VersionReplacement {
         return state.member()
                 .home()
                 .filter(h -> new VersionedDirectory(h).isRightOnlyFor(before, state.version()))
-                .map(h ->
-                        "; its directory "
-                                + h
-                                + " is still named after the old version: to avoid that, point ExecStart at a symlink to the binary")
+                .map(h -> "; its directory "
+                        + h
+                        + " is still named after the old version: to avoid that, point ExecStart at a symlink"
+                        + " to the binary")
                 .orElse("");
     }
 

@@ -19,8 +19,7 @@ import java.util.Optional;
  * @param kept whether the desired binaries are backups from an earlier change; their SHA-256 is
  *     then unknown
  */
-public record BinaryState(
-        DiscoveredMember member, String version, Map<String, String> wanted, boolean kept) {
+public record BinaryState(DiscoveredMember member, String version, Map<String, String> wanted, boolean kept) {
     public BinaryState {
         wanted = Map.copyOf(wanted);
     }
@@ -37,11 +36,9 @@ public record BinaryState(
             if (installed == null || installed.isOf(minor)) {
                 continue;
             }
-            newest =
-                    newest.or(() ->
-                            installed.kept().stream()
-                                    .filter(v -> MinorVersion.of(v).equals(minor))
-                                    .max(Comparator.naturalOrder()));
+            newest = newest.or(() -> installed.kept().stream()
+                    .filter(v -> MinorVersion.of(v).equals(minor))
+                    .max(Comparator.naturalOrder()));
             if (newest.filter(installed.kept()::contains).isPresent()) {
                 changed.put(name, "");
             } else if (name.equals("etcd")) {
@@ -76,10 +73,7 @@ public record BinaryState(
     /** Whether no binary that is replaced after this one is reached through its version link. */
     boolean isLastBehindLink(String name) {
         List<String> names = outdated();
-        return names.stream()
-                .skip(names.indexOf(name) + 1L)
-                .map(this::linkPath)
-                .noneMatch(linkPath(name)::equals);
+        return names.stream().skip(names.indexOf(name) + 1L).map(this::linkPath).noneMatch(linkPath(name)::equals);
     }
 
     private Optional<String> linkPath(String name) {

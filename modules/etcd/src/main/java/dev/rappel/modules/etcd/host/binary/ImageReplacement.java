@@ -26,31 +26,22 @@ final class ImageReplacement implements VersionReplacement {
     private static final String TAG_SUFFIX = "-0";
 
     @Override
-    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call)
-            throws Failure {
+    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
         VersionNumber version = call.args().version();
         Optional<String> image = call.args().image().filter(name -> !name.isEmpty());
         if (image.isEmpty() && ArchiveVersionReader.isMinor(version)) {
             throw Failure.of(
                             Failure.Kind.INVALID,
-                            "cannot choose an image for etcd "
-                                    + version
-                                    + " without a patch version")
-                    .help(
-                            "specify the full version, such as -e etcd_target="
-                                    + version
-                                    + ".17, or the image: -e etcd_image=NAME:TAG");
+                            "cannot choose an image for etcd " + version + " without a patch version")
+                    .help("specify the full version, such as -e etcd_target="
+                            + version
+                            + ".17, or the image: -e etcd_image=NAME:TAG");
         }
-        String written =
-                image.flatMap(ArchiveVersionReader::ofImage)
-                        .map(VersionNumber::written)
-                        .orElse(BinaryModule.plain(version));
+        String written = image.flatMap(ArchiveVersionReader::ofImage)
+                .map(VersionNumber::written)
+                .orElse(BinaryModule.plain(version));
         String name =
-                image.orElseGet(() ->
-                        installed(member).replaceFirst(":[^:/]*$", "")
-                                + ":"
-                                + written
-                                + TAG_SUFFIX);
+                image.orElseGet(() -> installed(member).replaceFirst(":[^:/]*$", "") + ":" + written + TAG_SUFFIX);
         return new BinaryState(member, written, Map.of("etcd", name), false);
     }
 
@@ -105,11 +96,8 @@ final class ImageReplacement implements VersionReplacement {
     private static List<Step> write(DiscoveredMember member, String image) {
         var manifest = member.manifest().orElseThrow();
         List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
-        steps.add(
-                ConfigFileInstaller.put(
-                        manifest.path(),
-                        manifest.withImage(image),
-                        ConfigFileInstaller.found(member, manifest.path())));
+        steps.add(ConfigFileInstaller.put(
+                manifest.path(), manifest.withImage(image), ConfigFileInstaller.found(member, manifest.path())));
         return steps;
     }
 

@@ -46,10 +46,7 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
                 Path file = directory.resolve(name);
                 if (Files.isRegularFile(file)) {
                     // The unpacked file may have been changed since.
-                    programs.put(
-                            name,
-                            new FileContent.Local(
-                                    file, LocalFileDigest.of(file), Files.size(file)));
+                    programs.put(name, new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file)));
                 }
             }
             return new LocalRelease(programs);
@@ -64,13 +61,11 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
         return BinaryVersionCache.cacheDirectory().resolve(archive.sha256()).resolve(name);
     }
 
-    private static void unpack(FileContent.Local archive, Path cache, Path directory)
-            throws IOException, Failure {
+    private static void unpack(FileContent.Local archive, Path cache, Path directory) throws IOException, Failure {
         Files.createDirectories(cache);
         Path temporary = Files.createTempDirectory(cache, "new-");
         try {
-            Set<String> found =
-                    ReleaseTarReader.extract(archive.file(), Set.copyOf(NAMES), temporary);
+            Set<String> found = ReleaseTarReader.extract(archive.file(), Set.copyOf(NAMES), temporary);
             if (!found.contains("etcd")) {
                 throw unreadable(archive.file(), "it contains no etcd binary");
             }

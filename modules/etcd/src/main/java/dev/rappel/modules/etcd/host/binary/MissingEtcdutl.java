@@ -43,8 +43,7 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
             return Optional.empty();
         }
         MinorVersion target = MinorVersion.of(args.version());
-        Stream<VersionNumber> previous =
-                etcd.isOf(target) ? etcd.kept().stream() : etcd.version().stream();
+        Stream<VersionNumber> previous = etcd.isOf(target) ? etcd.kept().stream() : etcd.version().stream();
         return previous.map(MinorVersion::of).anyMatch(minor -> minor.compareTo(target) > 0)
                 ? Optional.empty()
                 : Optional.of(new MissingEtcdutl(path, etcd.path(), state.version(), sha256));

@@ -18,10 +18,8 @@ final class ReleaseTarReader {
     private ReleaseTarReader() {}
 
     private static TarArchiveInputStream open(Path archive) throws IOException {
-        return new TarArchiveInputStream(
-                new BufferedInputStream(
-                        new GZIPInputStream(Files.newInputStream(archive), BUFFER_BYTES),
-                        BUFFER_BYTES));
+        return new TarArchiveInputStream(new BufferedInputStream(
+                new GZIPInputStream(Files.newInputStream(archive), BUFFER_BYTES), BUFFER_BYTES));
     }
 
     /**
@@ -32,9 +30,7 @@ final class ReleaseTarReader {
     static Set<String> extract(Path archive, Set<String> names, Path into) throws IOException {
         Set<String> found = new HashSet<>();
         try (TarArchiveInputStream tar = open(archive)) {
-            for (TarArchiveEntry entry = tar.getNextEntry();
-                    entry != null;
-                    entry = tar.getNextEntry()) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 String path = entry.getName();
                 String name = path.substring(path.lastIndexOf('/') + 1);
                 if (entry.getSize() > MAX_ENTRY_BYTES) {

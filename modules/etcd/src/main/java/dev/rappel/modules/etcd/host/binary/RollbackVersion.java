@@ -21,21 +21,21 @@ public final class RollbackVersion {
      */
     public static Optional<VersionNumber> of(
             DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
-        return isSuperseded(member, minor, release) ? release : kept(member, minor).or(() -> release);
+        return isSuperseded(member, minor, release)
+                ? release
+                : kept(member, minor).or(() -> release);
     }
 
     /**
      * Whether to use the release although the host has a binary of that minor version: that binary
      * may crash on WAL entries written by 3.5, and the release does not.
      */
-    static boolean isSuperseded(
-            DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
-        boolean runs =
-                member.process()
-                        .flatMap(RunningMember::version)
-                        .map(MinorVersion::of)
-                        .filter(minor::equals)
-                        .isPresent();
+    static boolean isSuperseded(DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
+        boolean runs = member.process()
+                .flatMap(RunningMember::version)
+                .map(MinorVersion::of)
+                .filter(minor::equals)
+                .isPresent();
         return !runs
                 && kept(member, minor).filter(UnreadableWalEntries::isAffected).isPresent()
                 && release.filter(v -> MinorVersion.of(v).equals(minor))

@@ -91,10 +91,11 @@ public final class BinaryVersionCache {
     String text() {
         List<String> lines;
         synchronized (entries) {
-            lines = entries.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList();
+            lines = entries.entrySet().stream()
+                    .map(e -> e.getKey() + " " + e.getValue())
+                    .toList();
         }
-        return String.join(
-                "\n", lines.subList(Math.max(0, lines.size() - MAX_ENTRIES), lines.size()));
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - MAX_ENTRIES), lines.size()));
     }
 
     public void learn(String key, String sha256, String version) {
@@ -118,14 +119,9 @@ public final class BinaryVersionCache {
             if (!Files.exists(file)) {
                 Files.createDirectories(file.getParent());
                 Files.createFile(
-                        file,
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")));
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
-            Files.writeString(
-                    file,
-                    Instant.now().getEpochSecond() + " " + line + "\n",
-                    StandardOpenOption.APPEND);
+            Files.writeString(file, Instant.now().getEpochSecond() + " " + line + "\n", StandardOpenOption.APPEND);
         } catch (IOException _) {
             // The binary will be hashed again next time.
         }

@@ -37,8 +37,7 @@ public final class ConfigFileInstaller {
      * the last one.
      */
     private static String describeRewrites(ConfigTranslation translation, FileChange file) {
-        Set<String> paths =
-                translation.files().stream().map(FileChange::path).collect(Collectors.toSet());
+        Set<String> paths = translation.files().stream().map(FileChange::path).collect(Collectors.toSet());
         boolean last = translation.files().getLast().equals(file);
         return translation.rewrites().stream()
                 .filter(r -> r.path().equals(file.path()) || (last && !paths.contains(r.path())))
@@ -68,11 +67,7 @@ public final class ConfigFileInstaller {
      *
      * @param first steps to run before the write
      */
-    public static Act write(
-            DiscoveredMember member,
-            ConfigTranslation translation,
-            FileChange file,
-            List<Step> first) {
+    public static Act write(DiscoveredMember member, ConfigTranslation translation, FileChange file, List<Step> first) {
         Optional<FoundText> old = found(member, file.path());
         List<Step> steps = new ArrayList<>();
         if (old.isEmpty()) {
@@ -95,10 +90,9 @@ public final class ConfigFileInstaller {
 
     /** Runs an act created by this class. */
     public static Value.MapValue act(HostAccess host, Act act) throws Failure, InterruptedException {
-        String what =
-                act.kind() == Act.Kind.CHECK
-                        ? act.subject() + " rejects the new options"
-                        : act.subject() + " was not changed";
+        String what = act.kind() == Act.Kind.CHECK
+                ? act.subject() + " rejects the new options"
+                : act.subject() + " was not changed";
         MemberScripts.all(host, what, act.steps());
         return ModuleCall.nothing();
     }
@@ -108,12 +102,11 @@ public final class ConfigFileInstaller {
     }
 
     public static Step put(String path, String text, Optional<FoundText> old) {
-        return new Step.Put(
-                new Upload(
-                        FileContent.Inline.of(text(text)),
-                        path,
-                        old.map(FoundText::mode).orElse(NEW_MODE),
-                        Optional.of(old.map(FoundText::owner).orElse(NEW_OWNER))));
+        return new Step.Put(new Upload(
+                FileContent.Inline.of(text(text)),
+                path,
+                old.map(FoundText::mode).orElse(NEW_MODE),
+                Optional.of(old.map(FoundText::owner).orElse(NEW_OWNER))));
     }
 
     /** Wraps a string as a value, marked secret if it contains a password. */
@@ -126,14 +119,13 @@ public final class ConfigFileInstaller {
         List<FoundText> texts = new ArrayList<>(member.texts());
         for (FileChange file : translation.files()) {
             Optional<FoundText> old = found(member, file.path());
-            FoundText now =
-                    new FoundText(
-                            old.map(FoundText::role).orElse(DiscoveredMember.Role.UNIT),
-                            file.path(),
-                            file.after(),
-                            old.map(FoundText::mode).orElse(NEW_MODE),
-                            old.map(FoundText::owner).orElse(NEW_OWNER),
-                            member.clock());
+            FoundText now = new FoundText(
+                    old.map(FoundText::role).orElse(DiscoveredMember.Role.UNIT),
+                    file.path(),
+                    file.after(),
+                    old.map(FoundText::mode).orElse(NEW_MODE),
+                    old.map(FoundText::owner).orElse(NEW_OWNER),
+                    member.clock());
             if (old.isPresent()) {
                 texts.set(texts.indexOf(old.get()), now);
             } else {

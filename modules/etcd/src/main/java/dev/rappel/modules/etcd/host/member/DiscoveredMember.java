@@ -104,8 +104,7 @@ public record DiscoveredMember(
      * @param owner {@code user:group}
      * @param changed when it was last modified or replaced, in seconds since the epoch
      */
-    public record FoundText(
-            Role role, String path, String text, String mode, String owner, double changed) {
+    public record FoundText(Role role, String path, String text, String mode, String owner, double changed) {
         /** Returns a copy with new content and modification time. */
         FoundText with(String now, double when) {
             return new FoundText(role, path, now, mode, owner, when);
@@ -143,19 +142,17 @@ public record DiscoveredMember(
          */
         private String dataDir(MemberConfig config) {
             Map<String, String> processOptions = ProcessOptionsReader.of(command, environment);
-            Function<String, Optional<String>> option =
-                    config.configFile().isPresent()
-                            ? config::value
-                            : name -> Optional.ofNullable(processOptions.get(name));
+            Function<String, Optional<String>> option = config.configFile().isPresent()
+                    ? config::value
+                    : name -> Optional.ofNullable(processOptions.get(name));
             return dataDir(option);
         }
 
         /** Returns the data directory that these options select. */
         public String dataDir(Function<String, Optional<String>> option) {
-            String path =
-                    option.apply("data-dir")
-                            .filter(p -> !p.isEmpty())
-                            .orElseGet(() -> option.apply("name").orElse("default") + ".etcd");
+            String path = option.apply("data-dir")
+                    .filter(p -> !p.isEmpty())
+                    .orElseGet(() -> option.apply("name").orElse("default") + ".etcd");
             return absolute(path);
         }
 
@@ -174,11 +171,7 @@ public record DiscoveredMember(
      * @param before the previous content; empty if the file did not exist
      */
     public record TranslatedFile(
-            String minor,
-            Optional<MinorVersion> to,
-            String path,
-            String sha256,
-            Optional<String> before) {}
+            String minor, Optional<MinorVersion> to, String path, String sha256, Optional<String> before) {}
 
     /**
      * An installed binary.
@@ -197,11 +190,7 @@ public record DiscoveredMember(
         }
 
         /** Creates a binary without a version link. */
-        public Program(
-                String path,
-                String sha256,
-                Optional<VersionNumber> version,
-                List<VersionNumber> kept) {
+        public Program(String path, String sha256, Optional<VersionNumber> version, List<VersionNumber> kept) {
             this(path, sha256, version, kept, Optional.empty());
         }
 
@@ -230,21 +219,13 @@ public record DiscoveredMember(
      * @param isOpen whether the running member uses this database
      */
     public record DataDirectory(
-            String path,
-            String snapshot,
-            double snapshotTime,
-            long dbBytes,
-            long freeBytes,
-            boolean isOpen) {
+            String path, String snapshot, double snapshotTime, long dbBytes, long freeBytes, boolean isOpen) {
         /** The raft index of the newest snapshot; 0 for none. */
         public long snapshotIndex() {
             return snapshot.isEmpty()
                     ? 0
                     : Long.parseUnsignedLong(
-                            snapshot.substring(
-                                    snapshot.indexOf('-') + 1,
-                                    snapshot.length() - ".snap".length()),
-                            16);
+                            snapshot.substring(snapshot.indexOf('-') + 1, snapshot.length() - ".snap".length()), 16);
         }
     }
 
@@ -319,8 +300,7 @@ public record DiscoveredMember(
                         files(Role.ENVIRONMENT),
                         byPath(Role.CONFIG),
                         process.map(p ->
-                                new ConfigSources.Running(
-                                        p.command(), variables(p), p.workingDirectory(), p.owner())),
+                                new ConfigSources.Running(p.command(), variables(p), p.workingDirectory(), p.owner())),
                         specifiers(),
                         byPath(Role.LINK),
                         scripts(),
@@ -353,11 +333,9 @@ public record DiscoveredMember(
         if (!isOlderThanFiles()) {
             return running.environment();
         }
-        List<String> written =
-                Stream.concat(
-                                texts.stream().map(FoundText::text),
-                                past.stream().flatMap(p -> p.before().stream()))
-                        .toList();
+        List<String> written = Stream.concat(
+                        texts.stream().map(FoundText::text), past.stream().flatMap(p -> p.before().stream()))
+                .toList();
         return running.environment().stream()
                 .filter(v -> written.stream().noneMatch(t -> t.contains(name(v))))
                 .toList();
@@ -409,8 +387,7 @@ public record DiscoveredMember(
      * empty if discovery did not find it.
      */
     public Optional<DataDirectory> dataDirectory(MemberConfig config) {
-        Optional<String> named =
-                process.map(p -> p.dataDir(config)).or(() -> config.value("data-dir"));
+        Optional<String> named = process.map(p -> p.dataDir(config)).or(() -> config.value("data-dir"));
         if (named.isEmpty()) {
             return data.size() == 1 ? Optional.of(data.getFirst()) : Optional.empty();
         }
@@ -420,13 +397,17 @@ public record DiscoveredMember(
     /** Returns the discovered data directory at a path. */
     public Optional<DataDirectory> dataDirectory(String named) {
         String path = named.replaceAll("/+$", "");
-        return data.stream().filter(d -> d.path().replaceAll("/+$", "").equals(path)).findFirst();
+        return data.stream()
+                .filter(d -> d.path().replaceAll("/+$", "").equals(path))
+                .findFirst();
     }
 
     /** Whether the running binary differs from the installed one. */
     public boolean runsOldBinary() {
         Program disk = programs.get("etcd");
-        return disk != null && process.isPresent() && !disk.sha256().equals(process.get().sha256());
+        return disk != null
+                && process.isPresent()
+                && !disk.sha256().equals(process.get().sha256());
     }
 
     /**
@@ -449,7 +430,10 @@ public record DiscoveredMember(
 
     /** Returns the wrapper scripts that start the member, and the files that they read. */
     public List<String> scripts() {
-        return texts.stream().filter(t -> t.role() == Role.SCRIPT).map(FoundText::path).toList();
+        return texts.stream()
+                .filter(t -> t.role() == Role.SCRIPT)
+                .map(FoundText::path)
+                .toList();
     }
 
     /** Whether the process was started before its configuration last changed. */
@@ -460,20 +444,20 @@ public record DiscoveredMember(
     private boolean hasRemovedSettings() {
         Optional<String> program = Optional.ofNullable(programs.get("etcd")).map(Program::path);
         return process.flatMap(RunningMember::common)
-                .flatMap(common ->
-                        RestartBlockers.minor(this)
-                                .map(this::config)
-                                // A wrapper script may also be named etcd.
-                                .filter(config ->
-                                        program.filter(config.program()::equals).isPresent())
-                                .filter(config -> UnappliedConfigCheck.in(config, common)))
+                .flatMap(common -> RestartBlockers.minor(this)
+                        .map(this::config)
+                        // A wrapper script may also be named etcd.
+                        .filter(config ->
+                                program.filter(config.program()::equals).isPresent())
+                        .filter(config -> UnappliedConfigCheck.in(config, common)))
                 .isPresent();
     }
 
     private boolean isOlderThanFiles() {
         return process.isPresent()
                 && (property("NeedDaemonReload").equals("yes")
-                        || texts.stream().anyMatch(t -> t.changed() > process.get().started()));
+                        || texts.stream()
+                                .anyMatch(t -> t.changed() > process.get().started()));
     }
 
     /** Returns this member as it will be once it is stopped. */
@@ -525,8 +509,7 @@ public record DiscoveredMember(
     }
 
     /** Returns a copy with other installed and staged binaries, for planning. */
-    public DiscoveredMember withPrograms(
-            Map<String, Program> now, Map<String, Map<String, String>> newStaged) {
+    public DiscoveredMember withPrograms(Map<String, Program> now, Map<String, Map<String, String>> newStaged) {
         return new DiscoveredMember(
                 unit,
                 properties,

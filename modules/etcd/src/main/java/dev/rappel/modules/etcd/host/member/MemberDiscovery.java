@@ -80,8 +80,7 @@ public final class MemberDiscovery {
 
     /** Returns the cached content of a script resource of this package. */
     public static String text(String resource) {
-        return SCRIPTS.computeIfAbsent(
-                resource, file -> ScriptFactory.text(MemberDiscovery.class, file));
+        return SCRIPTS.computeIfAbsent(resource, file -> ScriptFactory.text(MemberDiscovery.class, file));
     }
 
     /** Runs discovery on a host. */
@@ -97,10 +96,7 @@ public final class MemberDiscovery {
                             reply.err().isBlank()
                                     ? "exit status " + reply.status()
                                     : reply.err().strip())
-                    .help(
-                            "the host needs systemd and coreutils; try `systemctl show "
-                                    + unit
-                                    + "`");
+                    .help("the host needs systemd and coreutils; try `systemctl show " + unit + "`");
         }
         return new Answer(reply.out(), digests).member(fullName(unit));
     }
@@ -167,13 +163,12 @@ public final class MemberDiscovery {
 
         Answer(String out, BinaryVersionCache digests) {
             this.digests = digests;
-            out.lines()
-                    .forEach(line -> {
-                        int space = line.indexOf(' ');
-                        if (space > 0) {
-                            parseLine(line.substring(0, space), line.substring(space + 1));
-                        }
-                    });
+            out.lines().forEach(line -> {
+                int space = line.indexOf(' ');
+                if (space > 0) {
+                    parseLine(line.substring(0, space), line.substring(space + 1));
+                }
+            });
         }
 
         /** Parses one line. The last field may be a path that contains spaces. */
@@ -182,8 +177,7 @@ public final class MemberDiscovery {
                 case "text" -> text(rest.split(" ", 4));
                 case "link" -> {
                     String[] part = rest.split(" ", 3);
-                    texts.add(
-                            new FoundText(Role.LINK, part[2], part[1], "777", "", number(part[0])));
+                    texts.add(new FoundText(Role.LINK, part[2], part[1], "777", "", number(part[0])));
                 }
                 case "sum" -> {
                     String[] part = rest.split(" ", 3);
@@ -201,8 +195,7 @@ public final class MemberDiscovery {
                 }
                 case "turn" -> {
                     String[] part = rest.split(" ", 3);
-                    programs.computeIfPresent(
-                            part[0], (_, p) -> p.behind(new VersionLink(part[1], part[2])));
+                    programs.computeIfPresent(part[0], (_, p) -> p.behind(new VersionLink(part[1], part[2])));
                 }
                 case "data" -> data.add(rest.split(" ", 5));
                 case "room" -> room.putAll(space(rest));
@@ -217,7 +210,7 @@ public final class MemberDiscovery {
                     translationTargets.put(part[0], part[1]);
                 }
                 case "show", "cmdline", "environ", "common", "other", "down", "elsewhere" ->
-                        values.merge(keyword, rest, (x, y) -> x + "\n" + y);
+                    values.merge(keyword, rest, (x, y) -> x + "\n" + y);
                 default -> values.put(keyword, rest);
             }
         }
@@ -229,48 +222,42 @@ public final class MemberDiscovery {
 
         private void text(String[] part) {
             String[] stat = part[1].split(",", 4);
-            Role role =
-                    switch (part[0]) {
-                        case "unit" -> Role.UNIT;
-                        case "env" -> Role.ENVIRONMENT;
-                        case "manifest" -> Role.MANIFEST;
-                        case "trusted" -> Role.TRUSTED;
-                        case "script" -> Role.SCRIPT;
-                        default -> Role.CONFIG;
-                    };
-            texts.add(
-                    new FoundText(
-                            role,
-                            part[3],
-                            decodeBase64(part[2]),
-                            stat[0],
-                            stat[1],
-                            Math.max(number(stat[2]), number(stat[3]))));
+            Role role = switch (part[0]) {
+                case "unit" -> Role.UNIT;
+                case "env" -> Role.ENVIRONMENT;
+                case "manifest" -> Role.MANIFEST;
+                case "trusted" -> Role.TRUSTED;
+                case "script" -> Role.SCRIPT;
+                default -> Role.CONFIG;
+            };
+            texts.add(new FoundText(
+                    role,
+                    part[3],
+                    decodeBase64(part[2]),
+                    stat[0],
+                    stat[1],
+                    Math.max(number(stat[2]), number(stat[3]))));
         }
 
         /** A later record for the same file replaces an earlier one. */
         private void past(String[] part) {
             Optional<String> before =
-                    part[2].equals("-")
-                            ? Optional.empty()
-                            : Optional.of(decodeBase64(part[2].substring(1)));
+                    part[2].equals("-") ? Optional.empty() : Optional.of(decodeBase64(part[2].substring(1)));
             past.removeIf(p -> p.minor().equals(part[0]) && p.path().equals(part[3]));
             Optional<MinorVersion> to =
-                    Optional.ofNullable(translationTargets.get(part[0]))
-                            .flatMap(MinorVersion::parse);
+                    Optional.ofNullable(translationTargets.get(part[0])).flatMap(MinorVersion::parse);
             past.add(new TranslatedFile(part[0], to, part[3], part[1], before));
         }
 
         private List<DataDirectory> dataDirectories() {
             return data.stream()
-                    .map(part ->
-                            new DataDirectory(
-                                    part[4],
-                                    dashToEmpty(part[0]),
-                                    number(part[1]),
-                                    (long) number(part[2]),
-                                    free.getOrDefault(part[4], 0L),
-                                    part[3].equals("open")))
+                    .map(part -> new DataDirectory(
+                            part[4],
+                            dashToEmpty(part[0]),
+                            number(part[1]),
+                            (long) number(part[2]),
+                            free.getOrDefault(part[4], 0L),
+                            part[3].equals("open")))
                     .toList();
         }
 
@@ -289,10 +276,8 @@ public final class MemberDiscovery {
             value("show")
                     .lines()
                     .filter(line -> line.contains("="))
-                    .forEach(line ->
-                            properties.put(
-                                    line.substring(0, line.indexOf('=')),
-                                    line.substring(line.indexOf('=') + 1)));
+                    .forEach(line -> properties.put(
+                            line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
             properties.put(DiscoveredMember.SYSTEM, value("system"));
             properties.put(DiscoveredMember.DEPENDENTS, value("down"));
             properties.put(DiscoveredMember.ELSEWHERE, value("elsewhere"));
@@ -326,19 +311,17 @@ public final class MemberDiscovery {
             }
             // The age is in hundredths of a second and may be one too high.
             double started = number(value("clock")) - (number(value("age")) - 1) / TICKS_PER_SECOND;
-            return Optional.of(
-                    new RunningMember(
-                            Long.parseLong(value("pid")),
-                            value("exe"),
-                            value("exe_sha"),
-                            VersionNumber.parse(value("exe_version")),
-                            value("cmdline").lines().toList(),
-                            value("environ").lines().toList(),
-                            Optional.of(value("common").lines().toList())
-                                    .filter(_ -> number(value("dropped")) > started),
-                            value("cwd"),
-                            value("owner"),
-                            started));
+            return Optional.of(new RunningMember(
+                    Long.parseLong(value("pid")),
+                    value("exe"),
+                    value("exe_sha"),
+                    VersionNumber.parse(value("exe_version")),
+                    value("cmdline").lines().toList(),
+                    value("environ").lines().toList(),
+                    Optional.of(value("common").lines().toList()).filter(_ -> number(value("dropped")) > started),
+                    value("cwd"),
+                    value("owner"),
+                    started));
         }
 
         private String value(String name) {

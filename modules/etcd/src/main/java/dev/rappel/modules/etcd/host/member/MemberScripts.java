@@ -42,9 +42,7 @@ public final class MemberScripts {
     /** Returns a step that runs a script resource with the static pod helpers. */
     public static Step pod(String resource, Duration deadline, String... parameters) {
         return script(
-                EtcdProcessScript.SCRIPT
-                        + MemberDiscovery.text("pod.sh")
-                        + MemberDiscovery.text(resource),
+                EtcdProcessScript.SCRIPT + MemberDiscovery.text("pod.sh") + MemberDiscovery.text(resource),
                 deadline,
                 parameters);
     }
@@ -59,16 +57,14 @@ public final class MemberScripts {
      *
      * @param what the error message if a step fails
      */
-    public static void all(HostAccess host, String what, List<Step> steps)
-            throws Failure, InterruptedException {
+    public static void all(HostAccess host, String what, List<Step> steps) throws Failure, InterruptedException {
         for (Step step : steps) {
             var _ = one(host, what, step);
         }
     }
 
     /** Runs a step and returns its standard output, which is empty unless it is a script. */
-    public static String one(HostAccess host, String what, Step step)
-            throws Failure, InterruptedException {
+    public static String one(HostAccess host, String what, Step step) throws Failure, InterruptedException {
         ScriptResult result = StepRunner.run(host, step);
         if (!result.ok()) {
             Failure failure = StepRunner.failure(what, result);

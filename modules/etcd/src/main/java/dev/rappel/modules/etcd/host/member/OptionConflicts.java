@@ -18,11 +18,10 @@ import java.util.stream.Stream;
 public final class OptionConflicts {
     /** The cipher suite names of Go's crypto/tls, plus etcd's two short aliases. */
     private static final Pattern SUITE =
-            Pattern.compile(
-                    "TLS_(AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256"
-                            + "|(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_(RC4_128_SHA|3DES_EDE_CBC_SHA"
-                            + "|AES_(128|256)_CBC_SHA|AES_128_CBC_SHA256|AES_128_GCM_SHA256"
-                            + "|AES_256_GCM_SHA384|CHACHA20_POLY1305(_SHA256)?))");
+            Pattern.compile("TLS_(AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256"
+                    + "|(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_(RC4_128_SHA|3DES_EDE_CBC_SHA"
+                    + "|AES_(128|256)_CBC_SHA|AES_128_CBC_SHA256|AES_128_GCM_SHA256"
+                    + "|AES_256_GCM_SHA384|CHACHA20_POLY1305(_SHA256)?))");
 
     private static final Pattern HTTP2_REQUIRED_SUITE =
             Pattern.compile("TLS_ECDHE_(RSA|ECDSA)_WITH_AES_128_GCM_SHA256");
@@ -30,8 +29,7 @@ public final class OptionConflicts {
     /** Captures the host of a listen URL. Other schemes name a Unix socket. */
     private static final Pattern LISTEN_URL = Pattern.compile("\\s*https?://([^/]*):\\d+");
 
-    private static final Pattern BINDABLE =
-            Pattern.compile("localhost|[0-9.]+|\\[[0-9a-fA-F:.%]+]");
+    private static final Pattern BINDABLE = Pattern.compile("localhost|[0-9.]+|\\[[0-9a-fA-F:.%]+]");
 
     /** A Go duration, or a bare number, which etcd reads as hours. */
     private static final Pattern RETENTION = Pattern.compile("\\d+|([0-9.]+(ns|us|µs|ms|s|m|h))+");
@@ -81,22 +79,20 @@ public final class OptionConflicts {
             return Optional.empty();
         }
         for (ConfigSetting flag : config.settings()) {
-            Optional<ConfigSetting> variable =
-                    config.settings().stream()
-                            .filter(s -> s.form() == ConfigSetting.Form.VARIABLE)
-                            .filter(s -> s.name().equals(flag.name()))
-                            .findFirst();
+            Optional<ConfigSetting> variable = config.settings().stream()
+                    .filter(s -> s.form() == ConfigSetting.Form.VARIABLE)
+                    .filter(s -> s.name().equals(flag.name()))
+                    .findFirst();
             if (flag.form() == ConfigSetting.Form.FLAG && variable.isPresent()) {
                 String written = variable.get().written();
-                return Optional.of(
-                        new HostProblem(
-                                "--%s is set twice, as a flag (%s) and as %s (%s): etcd would exit at startup"
-                                        .formatted(
-                                                flag.name(),
-                                                flag.location().at(),
-                                                written.substring(0, written.indexOf('=')),
-                                                variable.get().location().at()),
-                                "remove one of the two"));
+                return Optional.of(new HostProblem(
+                        "--%s is set twice, as a flag (%s) and as %s (%s): etcd would exit at startup"
+                                .formatted(
+                                        flag.name(),
+                                        flag.location().at(),
+                                        written.substring(0, written.indexOf('=')),
+                                        variable.get().location().at()),
+                        "remove one of the two"));
             }
         }
         return Optional.empty();
@@ -114,51 +110,41 @@ public final class OptionConflicts {
         }
         String present = isSet(cert) ? cert : key;
         String missing = isSet(cert) ? key : cert;
-        return config.setting(present)
-                .flatMap(s -> refused(s, "it requires " + missing + " to be set too"));
+        return config.setting(present).flatMap(s -> refused(s, "it requires " + missing + " to be set too"));
     }
 
     /** Finds a listen URL with a hostname. etcd binds only to IP addresses and localhost. */
     private Optional<HostProblem> hostnameListener() {
         return Stream.of("client", "peer", "client-http", "metrics")
                 .flatMap(prefix -> given("listen-" + prefix + "-urls").stream())
-                .filter(s ->
-                        Stream.of(s.value().split(","))
-                                .map(LISTEN_URL::matcher)
-                                .anyMatch(url ->
-                                        url.matches() && !BINDABLE.matcher(url.group(1)).matches()))
+                .filter(s -> Stream.of(s.value().split(","))
+                        .map(LISTEN_URL::matcher)
+                        .anyMatch(url ->
+                                url.matches() && !BINDABLE.matcher(url.group(1)).matches()))
                 .findFirst()
                 .flatMap(s -> refused(s, "listen URLs need an IP address, not a hostname"));
     }
 
     private Optional<HostProblem> withoutCertificate(String prefix, String urls) {
-        return isSet(prefix + "cert-file")
-                        || isSet(prefix + "key-file")
-                        || isSet(prefix + "auto-tls")
+        return isSet(prefix + "cert-file") || isSet(prefix + "key-file") || isSet(prefix + "auto-tls")
                 ? Optional.empty()
                 : given(urls)
                         .filter(s -> s.value().contains("https://"))
-                        .flatMap(s ->
-                                refused(
-                                        s,
-                                        "https requires %1$scert-file and %1$skey-file"
-                                                .formatted(prefix)));
+                        .flatMap(s -> refused(s, "https requires %1$scert-file and %1$skey-file".formatted(prefix)));
     }
 
     private Optional<HostProblem> tlsVersions() {
         Optional<ConfigSetting> min = given("tls-min-version");
         Optional<ConfigSetting> max = given("tls-max-version");
-        Optional<ConfigSetting> unknown =
-                Stream.of(min, max)
-                        .flatMap(Optional::stream)
-                        .filter(s -> !s.value().matches("TLS1\\.[23]"))
-                        .findFirst();
+        Optional<ConfigSetting> unknown = Stream.of(min, max)
+                .flatMap(Optional::stream)
+                .filter(s -> !s.value().matches("TLS1\\.[23]"))
+                .findFirst();
         if (unknown.isPresent()) {
             return refused(unknown.get(), "the supported values are TLS1.2 and TLS1.3");
         }
         return min.filter(s -> s.value().equals("TLS1.3")).isPresent()
-                ? max.filter(s -> s.value().equals("TLS1.2"))
-                        .flatMap(s -> refused(s, "tls-min-version is higher"))
+                ? max.filter(s -> s.value().equals("TLS1.2")).flatMap(s -> refused(s, "tls-min-version is higher"))
                 : Optional.empty();
     }
 
@@ -178,10 +164,9 @@ public final class OptionConflicts {
             return Optional.empty();
         }
         // In a configuration file the list may be in YAML flow or block style.
-        List<String> names =
-                Stream.of(suites.get().value().split("[\\s,\\[\\]\"']+"))
-                        .filter(name -> !name.isEmpty() && !name.equals("-"))
-                        .toList();
+        List<String> names = Stream.of(suites.get().value().split("[\\s,\\[\\]\"']+"))
+                .filter(name -> !name.isEmpty() && !name.equals("-"))
+                .toList();
         boolean served = isSet("cert-file") || isOn("auto-tls");
         if (names.isEmpty()) {
             return Optional.empty();
@@ -192,13 +177,12 @@ public final class OptionConflicts {
             return refused(suites.get(), "unknown cipher suite " + unknown.get());
         }
         if (given("tls-min-version").filter(s -> s.value().equals("TLS1.3")).isPresent()) {
-            return refused(
-                    suites.get(),
-                    "cipher suites cannot be configured when only TLS 1.3 is enabled");
+            return refused(suites.get(), "cipher suites cannot be configured when only TLS 1.3 is enabled");
         }
         return served
                         && names.stream()
-                                .noneMatch(name -> HTTP2_REQUIRED_SUITE.matcher(name).matches())
+                                .noneMatch(name ->
+                                        HTTP2_REQUIRED_SUITE.matcher(name).matches())
                 ? refused(
                         suites.get(),
                         "HTTP/2 needs TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 or"
@@ -207,17 +191,14 @@ public final class OptionConflicts {
     }
 
     private Optional<HostProblem> election() {
-        Optional<ConfigSetting> written =
-                given("election-timeout").or(() -> given("heartbeat-interval"));
+        Optional<ConfigSetting> written = given("election-timeout").or(() -> given("heartbeat-interval"));
         Optional<Long> heartbeat = number("heartbeat-interval", 100);
         Optional<Long> election = number("election-timeout", 1000);
         if (written.isEmpty() || heartbeat.isEmpty() || election.isEmpty()) {
             return Optional.empty();
         }
         if (election.get() > MAX_ELECTION_TIMEOUT_MS) {
-            return refused(
-                    written.get(),
-                    "the maximum election timeout is " + MAX_ELECTION_TIMEOUT_MS + " ms");
+            return refused(written.get(), "the maximum election timeout is " + MAX_ELECTION_TIMEOUT_MS + " ms");
         }
         return heartbeat.get() * 5 > election.get()
                 ? refused(
@@ -232,32 +213,29 @@ public final class OptionConflicts {
      * none.
      */
     private Optional<HostProblem> advertised() {
-        boolean proxy =
-                given("proxy").filter(s -> !s.value().equals("off")).isPresent()
-                        || isSet("discovery");
+        boolean proxy = given("proxy").filter(s -> !s.value().equals("off")).isPresent() || isSet("discovery");
         return proxy || config.configFile().isPresent() || isSet("advertise-client-urls")
                 ? Optional.empty()
                 : given("listen-client-urls")
-                        .flatMap(
-                                s -> refused(s, "it requires advertise-client-urls to be set too"));
+                        .flatMap(s -> refused(s, "it requires advertise-client-urls to be set too"));
     }
 
     private Optional<HostProblem> bootstrapConflict() {
-        List<ConfigSetting> given =
-                Stream.of("initial-cluster", "discovery", "discovery-srv", "discovery-endpoints")
-                        .flatMap(name -> given(name).stream())
-                        .toList();
+        List<ConfigSetting> given = Stream.of("initial-cluster", "discovery", "discovery-srv", "discovery-endpoints")
+                .flatMap(name -> given(name).stream())
+                .toList();
         return given.size() < 2
                 ? Optional.empty()
-                : refused(given.getLast(), "it cannot be combined with " + given.getFirst().name());
+                : refused(
+                        given.getLast(),
+                        "it cannot be combined with " + given.getFirst().name());
     }
 
     private static Optional<HostProblem> refused(ConfigSetting setting, String why) {
-        return Optional.of(
-                new HostProblem(
-                        "%s (%s): %s; etcd would exit at startup"
-                                .formatted(setting.written(), setting.location().at(), why),
-                        HELP));
+        return Optional.of(new HostProblem(
+                "%s (%s): %s; etcd would exit at startup"
+                        .formatted(setting.written(), setting.location().at(), why),
+                HELP));
     }
 
     /** Whether the option has a value, even one with unexpanded placeholders. */
@@ -266,8 +244,7 @@ public final class OptionConflicts {
     }
 
     private Optional<ConfigSetting> given(String name) {
-        return config.setting(name)
-                .filter(s -> !s.value().isEmpty() && RestartBlockers.isLiteral(s.value()));
+        return config.setting(name).filter(s -> !s.value().isEmpty() && RestartBlockers.isLiteral(s.value()));
     }
 
     private boolean isOn(String name) {

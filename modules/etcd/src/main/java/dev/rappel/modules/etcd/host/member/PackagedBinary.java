@@ -19,14 +19,12 @@ public record PackagedBinary(String path, String name, boolean held, String mana
 
     /** Returns a script that finds the packages that own a member's binaries. */
     public static Script ask(DiscoveredMember member) {
-        Value[] paths =
-                member.programs().values().stream()
-                        .map(DiscoveredMember.Program::path)
-                        .sorted()
-                        .map(Value.Text::new)
-                        .toArray(Value[]::new);
-        return Script.of(MemberDiscovery.text("packages.sh"), TIMEOUT, paths)
-                .having(Script.Impact.NONE);
+        Value[] paths = member.programs().values().stream()
+                .map(DiscoveredMember.Program::path)
+                .sorted()
+                .map(Value.Text::new)
+                .toArray(Value[]::new);
+        return Script.of(MemberDiscovery.text("packages.sh"), TIMEOUT, paths).having(Script.Impact.NONE);
     }
 
     /** Parses the result of {@link #ask}. A failed query yields no packages. */
@@ -42,9 +40,7 @@ public record PackagedBinary(String path, String name, boolean held, String mana
     /** Returns a help line on how to prevent the package upgrade. */
     public String help() {
         return manager.equals("dpkg")
-                ? "keep the package from being upgraded: apt-mark hold "
-                        + name
-                        + "; or set etcd_allow_packaged: true"
+                ? "keep the package from being upgraded: apt-mark hold " + name + "; or set etcd_allow_packaged: true"
                 : "keep the package from being upgraded: dnf versionlock add "
                         + name
                         + "; and set etcd_allow_packaged: true";

@@ -30,8 +30,7 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
      * @param from the current minor version
      * @param to the previous minor version
      */
-    public static Optional<PreviousMinorConfig> of(
-            DiscoveredMember member, MinorVersion from, MinorVersion to) {
+    public static Optional<PreviousMinorConfig> of(DiscoveredMember member, MinorVersion from, MinorVersion to) {
         List<TranslatedFile> all = written(member, from, to);
         List<TranslatedFile> files = new ArrayList<>();
         for (TranslatedFile kept : all) {
@@ -79,8 +78,7 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
                         past.sha256(),
                         past.before()
                                 .map(text ->
-                                        ParsedPodManifest.of(past.path(), text)
-                                                .withImage(image.get())));
+                                        ParsedPodManifest.of(past.path(), text).withImage(image.get())));
     }
 
     private static Optional<ParsedPodManifest> manifest(DiscoveredMember member, TranslatedFile past) {
@@ -88,14 +86,12 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
     }
 
     private static boolean isAsWritten(DiscoveredMember member, TranslatedFile past) {
-        Optional<String> originalImage =
-                past.before()
-                        .filter(_ -> manifest(member, past).isPresent())
-                        .flatMap(text -> ParsedPodManifest.of(past.path(), text).imageName());
-        Optional<String> now =
-                originalImage.isPresent()
-                        ? manifest(member, past).map(m -> m.withImage(originalImage.get()))
-                        : text(member, past.path());
+        Optional<String> originalImage = past.before()
+                .filter(_ -> manifest(member, past).isPresent())
+                .flatMap(text -> ParsedPodManifest.of(past.path(), text).imageName());
+        Optional<String> now = originalImage.isPresent()
+                ? manifest(member, past).map(m -> m.withImage(originalImage.get()))
+                : text(member, past.path());
         return now.map(text -> Sha256.of(text.getBytes(StandardCharsets.UTF_8)))
                 .filter(past.sha256()::equals)
                 .isPresent();

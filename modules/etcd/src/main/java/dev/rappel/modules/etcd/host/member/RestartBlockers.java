@@ -84,11 +84,11 @@ public final class RestartBlockers {
         return rejection(
                         host,
                         etcd.path(),
-                        ConfigTranslator.translate(config, minor.get(), minor.get()).flags())
-                .map(why ->
-                        new HostProblem(
-                                etcd.path() + " rejects its options: " + why,
-                                "fix the options; see systemctl cat " + member.unit()));
+                        ConfigTranslator.translate(config, minor.get(), minor.get())
+                                .flags())
+                .map(why -> new HostProblem(
+                        etcd.path() + " rejects its options: " + why,
+                        "fix the options; see systemctl cat " + member.unit()));
     }
 
     /**
@@ -97,10 +97,8 @@ public final class RestartBlockers {
     public static Optional<String> rejection(HostAccess host, String binary, List<String> flags)
             throws Failure, InterruptedException {
         Value[] arguments = ScriptFactory.values(Stream.concat(Stream.of(binary), flags.stream()));
-        ScriptResult reply =
-                host.run(
-                        Script.of(MemberDiscovery.text("oracle.sh"), TIMEOUT, arguments)
-                                .having(Script.Impact.NONE));
+        ScriptResult reply = host.run(
+                Script.of(MemberDiscovery.text("oracle.sh"), TIMEOUT, arguments).having(Script.Impact.NONE));
         return reply.ok() ? Optional.empty() : reply.lines().stream().findFirst();
     }
 
@@ -115,13 +113,11 @@ public final class RestartBlockers {
                 member.process().flatMap(RunningMember::version).map(MinorVersion::of);
         boolean affected = now.equals(Optional.of(OLDEST.next())) && now.equals(minor(member));
         return affected
-                        && PendingDowngradeProbe.pending(
-                                        host, connections, ClusterQuery.at(host, connections))
+                        && PendingDowngradeProbe.pending(host, connections, ClusterQuery.at(host, connections))
                                 == DowngradeStatus.ON
-                ? Optional.of(
-                        new HostProblem(
-                                "a downgrade is enabled on the cluster, which prevents etcd 3.5 from starting",
-                                PendingDowngradeProbe.CANCEL_HELP))
+                ? Optional.of(new HostProblem(
+                        "a downgrade is enabled on the cluster, which prevents etcd 3.5 from starting",
+                        PendingDowngradeProbe.CANCEL_HELP))
                 : Optional.empty();
     }
 
@@ -132,23 +128,16 @@ public final class RestartBlockers {
     public static Optional<HostProblem> unreadableLog(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         Optional<VersionNumber> next = member.installed();
-        boolean minorChanges =
-                member.process()
-                        .flatMap(RunningMember::version)
-                        .filter(now ->
-                                !next.map(MinorVersion::of)
-                                        .equals(Optional.of(MinorVersion.of(now))))
-                        .isPresent();
-        return minorChanges
-                        && next.isPresent()
-                        && UnreadableWalEntries.wouldCrash(host, member, next.get())
-                ? Optional.of(
-                        new HostProblem(
-                                next.get().written()
-                                        + " is installed, which crashes on WAL entries written by 3.5 members",
-                                "install 3.7.4 or later; or run "
-                                        + MinorVersion.of(next.get()).rollbackPlaybook()
-                                        + ", which gets past those entries and restarts the members"))
+        boolean minorChanges = member.process()
+                .flatMap(RunningMember::version)
+                .filter(now -> !next.map(MinorVersion::of).equals(Optional.of(MinorVersion.of(now))))
+                .isPresent();
+        return minorChanges && next.isPresent() && UnreadableWalEntries.wouldCrash(host, member, next.get())
+                ? Optional.of(new HostProblem(
+                        next.get().written() + " is installed, which crashes on WAL entries written by 3.5 members",
+                        "install 3.7.4 or later; or run "
+                                + MinorVersion.of(next.get()).rollbackPlaybook()
+                                + ", which gets past those entries and restarts the members"))
                 : Optional.empty();
     }
 
@@ -162,12 +151,9 @@ public final class RestartBlockers {
         return minor(member)
                 .flatMap(m -> member.dataDirectory(member.config(m)))
                 .filter(d -> d.freeBytes() < MIN_FREE_BYTES)
-                .map(d ->
-                        new HostProblem(
-                                "the disk of the data directory "
-                                        + d.path()
-                                        + " is full: the member would not start again",
-                                "free some disk space first"));
+                .map(d -> new HostProblem(
+                        "the disk of the data directory " + d.path() + " is full: the member would not start again",
+                        "free some disk space first"));
     }
 
     /**
@@ -177,66 +163,56 @@ public final class RestartBlockers {
     private static Optional<HostProblem> newCluster(MemberConfig config) {
         return config.setting("force-new-cluster")
                 .filter(s -> !s.value().matches("(?i)(0|f|false|n|no|off)?"))
-                .map(s ->
-                        new HostProblem(
-                                s.written()
-                                        + " ("
-                                        + s.location().at()
-                                        + "): with this option the member removes all others"
-                                        + " from the cluster when it starts",
-                                "remove it; where only the running process still has it, restart"
-                                        + " that member by hand"));
+                .map(s -> new HostProblem(
+                        s.written()
+                                + " ("
+                                + s.location().at()
+                                + "): with this option the member removes all others"
+                                + " from the cluster when it starts",
+                        "remove it; where only the running process still has it, restart" + " that member by hand"));
     }
 
     private static Optional<HostProblem> wrongValue(DiscoveredMember member, MemberConfig config) {
         return minor(member)
                 .flatMap(m -> FileValueCheck.firstError(config, m))
-                .map(why ->
-                        new HostProblem(
-                                why + "; etcd would exit at startup",
-                                "fix the option, then run again"));
+                .map(why -> new HostProblem(why + "; etcd would exit at startup", "fix the option, then run again"));
     }
 
     /**
      * Checks for an empty mapping, on which etcd 3.6 and later exit with "invalid
      * peer-transport-security" (server/embed/config.go, configFromFile).
      */
-    private static Optional<HostProblem> emptyMapping(
-            DiscoveredMember member, MemberConfig config) {
+    private static Optional<HostProblem> emptyMapping(DiscoveredMember member, MemberConfig config) {
         return minor(member)
                 .filter(m -> m.compareTo(NEEDS_MAPPING) >= 0)
                 .flatMap(_ -> config.setting("peer-transport-security"))
-                .map(s ->
-                        new HostProblem(
-                                s.location().at() + " is empty, which etcd rejects at startup",
-                                "remove it, or add its keys"));
+                .map(s -> new HostProblem(
+                        s.location().at() + " is empty, which etcd rejects at startup", "remove it, or add its keys"));
     }
 
     /**
      * Checks for a changed data directory. A member bootstraps again in an empty one, and a
      * single-member cluster then loses all its data.
      */
-    private static Optional<HostProblem> changedDataDirectory(
-            DiscoveredMember member, MemberConfig config) {
-        Optional<DataDirectory> open = member.data().stream().filter(DataDirectory::isOpen).findFirst();
-        Optional<String> next =
-                member.process()
-                        .filter(_ -> config.parseError().isEmpty())
-                        .map(p -> p.dataDir(config::value))
-                        .filter(RestartBlockers::isLiteral);
+    private static Optional<HostProblem> changedDataDirectory(DiscoveredMember member, MemberConfig config) {
+        Optional<DataDirectory> open =
+                member.data().stream().filter(DataDirectory::isOpen).findFirst();
+        Optional<String> next = member.process()
+                .filter(_ -> config.parseError().isEmpty())
+                .map(p -> p.dataDir(config::value))
+                .filter(RestartBlockers::isLiteral);
         return open.isEmpty()
                         || next.isEmpty()
-                        || member.dataDirectory(next.get()).filter(DataDirectory::isOpen).isPresent()
+                        || member.dataDirectory(next.get())
+                                .filter(DataDirectory::isOpen)
+                                .isPresent()
                 ? Optional.empty()
-                : Optional.of(
-                        new HostProblem(
-                                "the member's data is in "
-                                        + open.get().path()
-                                        + ", but it would restart without it, in "
-                                        + next.get(),
-                                "set its data-dir to "
-                                        + open.get().path()
-                                        + "; to move the data, stop the member first"));
+                : Optional.of(new HostProblem(
+                        "the member's data is in "
+                                + open.get().path()
+                                + ", but it would restart without it, in "
+                                + next.get(),
+                        "set its data-dir to " + open.get().path() + "; to move the data, stop the member first"));
     }
 
     /** Whether a value is free of variables and specifiers, which only systemd can expand. */
@@ -256,20 +232,19 @@ public final class RestartBlockers {
         if (next.isEmpty() || !now.equals(Optional.of(OLDEST.next()))) {
             return Optional.empty();
         }
-        boolean compatible =
-                member.config(OLDEST)
-                        .value("next-cluster-version-compatible")
-                        .filter(ProcessOptionsReader::isOn)
-                        .isPresent();
+        boolean compatible = member.config(OLDEST)
+                .value("next-cluster-version-compatible")
+                .filter(ProcessOptionsReader::isOn)
+                .isPresent();
         return compatible
                 ? Optional.empty()
-                : Optional.of(
-                        new HostProblem(
-                                "etcd 3.5 is running, but "
-                                        + next.get().written()
-                                        + " is installed, which cannot start on 3.5 data without next-cluster-version-compatible",
-                                "to downgrade, run etcd-downgrade-3.5-to-3.4.yml; to stay at 3.5, reinstall 3.5: "
-                                        + OLDEST.next().rollbackPlaybook()));
+                : Optional.of(new HostProblem(
+                        "etcd 3.5 is running, but "
+                                + next.get().written()
+                                + " is installed, which cannot start on 3.5 data without"
+                                + " next-cluster-version-compatible",
+                        "to downgrade, run etcd-downgrade-3.5-to-3.4.yml; to stay at 3.5, reinstall 3.5: "
+                                + OLDEST.next().rollbackPlaybook()));
     }
 
     /** Checks that the installed version is at most one minor version away from the running one. */
@@ -279,16 +254,13 @@ public final class RestartBlockers {
         Optional<MinorVersion> next = member.installed().map(MinorVersion::of);
         return now.isEmpty() || next.isEmpty() || next.equals(now) || next.get().isNextTo(now.get())
                 ? Optional.empty()
-                : Optional.of(
-                        new HostProblem(
-                                "etcd "
-                                        + now.get()
-                                        + " is running, but "
-                                        + next.get()
-                                        + " is installed, which cannot start on data written by "
-                                        + now.get(),
-                                "install "
-                                        + now.get()
-                                        + " again, and change one minor version at a time"));
+                : Optional.of(new HostProblem(
+                        "etcd "
+                                + now.get()
+                                + " is running, but "
+                                + next.get()
+                                + " is installed, which cannot start on data written by "
+                                + now.get(),
+                        "install " + now.get() + " again, and change one minor version at a time"));
     }
 }

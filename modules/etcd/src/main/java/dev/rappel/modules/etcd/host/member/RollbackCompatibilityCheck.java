@@ -32,13 +32,9 @@ public final class RollbackCompatibilityCheck {
 
     /** Returns the newest storage version that the process's binary can read; empty if unknown. */
     public static Optional<MinorVersion> reads(RunningMember process) {
-        boolean next =
-                ProcessOptionsReader.isOn(
-                        ProcessOptionsReader.of(process.command(), process.environment())
-                                .getOrDefault("next-cluster-version-compatible", ""));
-        return process.version()
-                .map(MinorVersion::of)
-                .map(own -> own.equals(OLDEST) && next ? own.next() : own);
+        boolean next = ProcessOptionsReader.isOn(ProcessOptionsReader.of(process.command(), process.environment())
+                .getOrDefault("next-cluster-version-compatible", ""));
+        return process.version().map(MinorVersion::of).map(own -> own.equals(OLDEST) && next ? own.next() : own);
     }
 
     /**
@@ -58,20 +54,23 @@ public final class RollbackCompatibilityCheck {
         Optional<GuardVerdict> refusal = unsupportedRollback(start);
         return refusal.isPresent() || start.reads().isEmpty()
                 ? refusal
-                : refusal(ClusterQuery.at(host, connections), host.name(), start.reads().get());
+                : refusal(
+                        ClusterQuery.at(host, connections),
+                        host.name(),
+                        start.reads().get());
     }
 
     /** Denies a rollback from 3.5 to a 3.4 release that does not support it. */
     static Optional<GuardVerdict> unsupportedRollback(PlannedMemberStart start) {
         return start.previous()
                 .filter(RollbackCompatibilityCheck::isOneWay)
-                .filter(_ -> start.next().filter(v -> v.minor() > OLDEST.minor()).isPresent())
-                .map(previous ->
-                        new GuardVerdict.Denied(
-                                "there is no safe rollback from 3.5 to " + previous,
-                                "fix what keeps the member from starting, start its unit, and run"
-                                        + " etcd-upgrade-3.4-to-3.5.yml again",
-                                ModuleCall.nothing()));
+                .filter(_ ->
+                        start.next().filter(v -> v.minor() > OLDEST.minor()).isPresent())
+                .map(previous -> new GuardVerdict.Denied(
+                        "there is no safe rollback from 3.5 to " + previous,
+                        "fix what keeps the member from starting, start its unit, and run"
+                                + " etcd-upgrade-3.4-to-3.5.yml again",
+                        ModuleCall.nothing()));
     }
 
     /**
@@ -81,19 +80,15 @@ public final class RollbackCompatibilityCheck {
      */
     static Optional<GuardVerdict> refusal(ClusterState state, String host, MinorVersion reads) {
         // A stopped member reports nothing, but the cluster version applies to it too.
-        Stream<String> cluster =
-                state.answered().stream().map(MemberReport.Answered::clusterVersion);
+        Stream<String> cluster = state.answered().stream().map(MemberReport.Answered::clusterVersion);
         Stream<String> own = state.on(host).stream().flatMap(a -> a.status().storage().stream());
         return Stream.concat(cluster, own)
                 .flatMap(version -> MinorVersion.parse(version).stream())
                 .max(MinorVersion::compareTo)
                 .filter(data -> data.compareTo(reads) > 0)
-                .map(data ->
-                        new GuardVerdict.Denied(
-                                "the data is already at version %s, on which the previous etcd cannot start"
-                                        .formatted(data),
-                                "to continue to %s: run %s again"
-                                        .formatted(data, data.rollbackPlaybook()),
-                                ModuleCall.nothing()));
+                .map(data -> new GuardVerdict.Denied(
+                        "the data is already at version %s, on which the previous etcd cannot start".formatted(data),
+                        "to continue to %s: run %s again".formatted(data, data.rollbackPlaybook()),
+                        ModuleCall.nothing()));
     }
 }

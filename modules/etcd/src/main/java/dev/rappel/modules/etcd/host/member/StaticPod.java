@@ -18,27 +18,23 @@ public final class StaticPod implements Supervisor {
     @Override
     public Optional<HostProblem> refusal(DiscoveredMember member) {
         if (!member.property("Kubelet").equals("active")) {
-            return Optional.of(
-                    new HostProblem(
-                            "kubelet is not running, so it cannot start the member from "
-                                    + member.property("Manifest"),
-                            "start it: systemctl start kubelet"));
+            return Optional.of(new HostProblem(
+                    "kubelet is not running, so it cannot start the member from " + member.property("Manifest"),
+                    "start it: systemctl start kubelet"));
         }
         if (!member.property("Owner").isEmpty()) {
-            OtherEtcdInstances other =
-                    OtherEtcdInstances.parse("managed " + member.property("Owner"));
+            OtherEtcdInstances other = OtherEtcdInstances.parse("managed " + member.property("Owner"));
             return Optional.of(new HostProblem(other.why("etcd", false), other.help()));
         }
         String otherManifests = member.property("Rivals");
         return otherManifests.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new HostProblem(
-                                "the kubelet has several etcd manifests: "
-                                        + member.property("Manifest")
-                                        + " and "
-                                        + otherManifests.replace(" ", " and "),
-                                "move all but one out of that directory"));
+                : Optional.of(new HostProblem(
+                        "the kubelet has several etcd manifests: "
+                                + member.property("Manifest")
+                                + " and "
+                                + otherManifests.replace(" ", " and "),
+                        "move all but one out of that directory"));
     }
 
     /**

@@ -21,9 +21,7 @@ public final class SystemdUnit implements Supervisor {
         }
         if (member.property("UnitFileState").equals("masked")) {
             return Optional.of(
-                    new HostProblem(
-                            member.unit() + " is masked",
-                            "run `systemctl unmask " + member.unit() + "`"));
+                    new HostProblem(member.unit() + " is masked", "run `systemctl unmask " + member.unit() + "`"));
         }
         return Optional.empty();
     }
@@ -48,9 +46,7 @@ public final class SystemdUnit implements Supervisor {
         // A member that was stopped before stays stopped.
         return new Undo.Steps(
                 List.of(control(member, timeouts, "stop")),
-                member.process().isPresent()
-                        ? List.of(control(member, timeouts, "back"))
-                        : List.of());
+                member.process().isPresent() ? List.of(control(member, timeouts, "back")) : List.of());
     }
 
     private static Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {

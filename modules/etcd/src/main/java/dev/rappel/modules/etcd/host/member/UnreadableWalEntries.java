@@ -39,27 +39,25 @@ public final class UnreadableWalEntries {
      * line, and a path's length byte may equal a newline. A file name ends with the index of its
      * first entry, so files older than the snapshot are skipped.
      */
-    private static final String FIND_LAST_REQUEST =
-            """
-            cd -- "$1" || exit 1
-            request=$(printf "$2")
-            for f in $(ls -r | grep '\\.wal$'); do
-              at=$(tr '\\n\\000' '\\001\\n' < "$f" | grep -aboE -e "$request" | tail -n 1)
-              if [ -n "$at" ]; then
-                tail -c "+$((${at%%:*} - 39))" "$f" | head -c 40 | od -An -v -tx1
-                exit 0
-              fi
-              first=${f##*-}
-              [ "${first%.wal}" \\> "$3" ] || exit 0
-            done
-            """;
+    private static final String FIND_LAST_REQUEST = """
+        cd -- "$1" || exit 1
+        request=$(printf "$2")
+        for f in $(ls -r | grep '\\.wal$'); do
+          at=$(tr '\\n\\000' '\\001\\n' < "$f" | grep -aboE -e "$request" | tail -n 1)
+          if [ -n "$at" ]; then
+            tail -c "+$((${at%%:*} - 39))" "$f" | head -c 40 | od -An -v -tx1
+            exit 0
+          fi
+          first=${f##*-}
+          [ "${first%.wal}" \\> "$3" ] || exit 0
+        done
+        """;
 
     /** Matches the protobuf fields before the method: entry index, data length and request ID. */
-    private static final Pattern REQUEST =
-            Pattern.compile(
-                    "\\x18([\\x80-\\xff]*[\\x00-\\x7f])\\x22[\\x80-\\xff]*[\\x00-\\x7f]"
-                            + "\\x08[\\x80-\\xff]*[\\x00-\\x7f]\\x12[\\x03-\\x06]$",
-                    Pattern.DOTALL);
+    private static final Pattern REQUEST = Pattern.compile(
+            "\\x18([\\x80-\\xff]*[\\x00-\\x7f])\\x22[\\x80-\\xff]*[\\x00-\\x7f]"
+                    + "\\x08[\\x80-\\xff]*[\\x00-\\x7f]\\x12[\\x03-\\x06]$",
+            Pattern.DOTALL);
 
     private UnreadableWalEntries() {}
 
@@ -69,11 +67,10 @@ public final class UnreadableWalEntries {
      */
     public static boolean wouldCrash(HostAccess host, DiscoveredMember member, VersionNumber version)
             throws Failure, InterruptedException {
-        Optional<MinorVersion> now =
-                member.process()
-                        .flatMap(RunningMember::version)
-                        .or(member::installed)
-                        .map(MinorVersion::of);
+        Optional<MinorVersion> now = member.process()
+                .flatMap(RunningMember::version)
+                .or(member::installed)
+                .map(MinorVersion::of);
         if (!isAffected(version) || now.isEmpty()) {
             return false;
         }
@@ -87,35 +84,29 @@ public final class UnreadableWalEntries {
      * @param request a {@code grep -E} pattern for the method and path, separated by {@code \032}
      *     and the path's length
      */
-    static boolean isInLog(
-            HostAccess host, DiscoveredMember member, MinorVersion now, String request)
+    static boolean isInLog(HostAccess host, DiscoveredMember member, MinorVersion now, String request)
             throws Failure, InterruptedException {
         MemberConfig config = member.config(now);
         Optional<DataDirectory> data = data(member, config);
         if (data.isEmpty()) {
             return false;
         }
-        String log =
-                config.value("wal-dir")
-                        .filter(w -> !w.isEmpty())
-                        .map(w -> member.process().map(p -> p.absolute(w)).orElse(w))
-                        .orElse(data.get().path() + "/member/wal");
+        String log = config.value("wal-dir")
+                .filter(w -> !w.isEmpty())
+                .map(w -> member.process().map(p -> p.absolute(w)).orElse(w))
+                .orElse(data.get().path() + "/member/wal");
         long snapshot = data.get().snapshotIndex();
         return newest(host, log, request, snapshot) > snapshot;
     }
 
     /** Returns the data directory in use, or else the configured one. */
     static Optional<DataDirectory> data(DiscoveredMember member, MemberConfig config) {
-        return member.data().stream()
-                .filter(DataDirectory::isOpen)
-                .findFirst()
-                .or(() -> member.dataDirectory(config));
+        return member.data().stream().filter(DataDirectory::isOpen).findFirst().or(() -> member.dataDirectory(config));
     }
 
     /** Whether this version crashes on WAL entries written by 3.5. */
     public static boolean isAffected(VersionNumber version) {
-        return MinorVersion.of(version).equals(AFFECTED_MINOR)
-                && version.patch() < FIRST_FIXED_PATCH;
+        return MinorVersion.of(version).equals(AFFECTED_MINOR) && version.patch() < FIRST_FIXED_PATCH;
     }
 
     /**
@@ -127,19 +118,16 @@ public final class UnreadableWalEntries {
      */
     static long newest(HostAccess host, String walDirectory, String request, long snapshot)
             throws Failure, InterruptedException {
-        Script last =
-                Script.of(
-                                FIND_LAST_REQUEST,
-                                TIMEOUT,
-                                new Value.Text(walDirectory),
-                                new Value.Text(request),
-                                new Value.Text("%016x".formatted(snapshot)))
-                        .having(Script.Impact.NONE);
+        Script last = Script.of(
+                        FIND_LAST_REQUEST,
+                        TIMEOUT,
+                        new Value.Text(walDirectory),
+                        new Value.Text(request),
+                        new Value.Text("%016x".formatted(snapshot)))
+                .having(Script.Impact.NONE);
         ScriptResult reply = host.run(last);
         if (!reply.ok()) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "the etcd WAL on " + host.name() + " cannot be read")
+            throw Failure.of(Failure.Kind.REFUSED, "the etcd WAL on " + host.name() + " cannot be read")
                     .why(reply.err().strip())
                     .help("run the task with `become: true`");
         }

@@ -23,8 +23,7 @@ public final class V2KeysCheck {
      * Raft snapshots store v2 keys as JSON: members under /0, keys under /1, users and roles under
      * /2.
      */
-    private static final String IN_SNAPSHOT =
-            "grep -qE '\"Path\":\"/(1|2/[a-z]+)/' -- \"$1\" && echo yes; exit 0";
+    private static final String IN_SNAPSHOT = "grep -qE '\"Path\":\"/(1|2/[a-z]+)/' -- \"$1\" && echo yes; exit 0";
 
     /**
      * Also matches quorum reads, which crash 3.6 too. With enable-v2 every health check is one
@@ -39,23 +38,21 @@ public final class V2KeysCheck {
      *
      * @param to the target minor version
      */
-    public static Optional<HostProblem> problem(
-            HostAccess host, DiscoveredMember member, MinorVersion to)
+    public static Optional<HostProblem> problem(HostAccess host, DiscoveredMember member, MinorVersion to)
             throws Failure, InterruptedException {
-        boolean affected =
-                to.equals(LAST_V2_MINOR.next())
-                        && member.process()
-                                .flatMap(RunningMember::version)
-                                .map(MinorVersion::of)
-                                .filter(LAST_V2_MINOR::equals)
-                                .isPresent();
+        boolean affected = to.equals(LAST_V2_MINOR.next())
+                && member.process()
+                        .flatMap(RunningMember::version)
+                        .map(MinorVersion::of)
+                        .filter(LAST_V2_MINOR::equals)
+                        .isPresent();
         return affected && (isInSnapshot(host, member) || isInLog(host, member))
-                ? Optional.of(
-                        new HostProblem(
-                                "it has v2 keys in its data or v2 requests in its WAL, so etcd "
-                                        + to
-                                        + " would not start",
-                                "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive, user remove, role remove), which requires enable-v2 on the members; then restart all members without it and with a snapshot-count of 10, write 20 keys, and run this again"))
+                ? Optional.of(new HostProblem(
+                        "it has v2 keys in its data or v2 requests in its WAL, so etcd " + to + " would not start",
+                        "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive,"
+                                + " user remove, role remove), which requires enable-v2 on the members; then"
+                                + " restart all members without it and with a snapshot-count of 10, write 20 keys,"
+                                + " and run this again"))
                 : Optional.empty();
     }
 
@@ -63,8 +60,7 @@ public final class V2KeysCheck {
      * An unreadable WAL or a timeout does not block the upgrade: few clusters have v2 keys, and a
      * member that fails to start is rolled back.
      */
-    private static boolean isInLog(HostAccess host, DiscoveredMember member)
-            throws InterruptedException {
+    private static boolean isInLog(HostAccess host, DiscoveredMember member) throws InterruptedException {
         try {
             return UnreadableWalEntries.isInLog(host, member, LAST_V2_MINOR, IN_LOG);
         } catch (Failure e) {
@@ -72,17 +68,14 @@ public final class V2KeysCheck {
         }
     }
 
-    private static boolean isInSnapshot(HostAccess host, DiscoveredMember member)
-            throws Failure, InterruptedException {
-        Optional<DataDirectory> data =
-                UnreadableWalEntries.data(member, member.config(LAST_V2_MINOR))
-                        .filter(directory -> !directory.snapshot().isEmpty());
+    private static boolean isInSnapshot(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
+        Optional<DataDirectory> data = UnreadableWalEntries.data(member, member.config(LAST_V2_MINOR))
+                .filter(directory -> !directory.snapshot().isEmpty());
         if (data.isEmpty()) {
             return false;
         }
         String newest = data.get().path() + "/member/snap/" + data.get().snapshot();
-        Script search =
-                Script.of(IN_SNAPSHOT, TIMEOUT, new Value.Text(newest)).having(Script.Impact.NONE);
+        Script search = Script.of(IN_SNAPSHOT, TIMEOUT, new Value.Text(newest)).having(Script.Impact.NONE);
         return !host.run(search).out().isBlank();
     }
 }

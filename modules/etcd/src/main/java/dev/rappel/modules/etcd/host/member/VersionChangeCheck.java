@@ -32,16 +32,12 @@ public final class VersionChangeCheck {
             return List.of(unusable.get());
         }
         if (!member.isRoot()) {
-            found.add(
-                    new HostProblem(
-                            "only root can read the member's state",
-                            "add `become: true` to the play"));
+            found.add(new HostProblem("only root can read the member's state", "add `become: true` to the play"));
         }
         if (!ConfigTranslator.supports(from, to)) {
-            found.add(
-                    new HostProblem(
-                            "cannot change directly from etcd " + from + " to " + to,
-                            "change one minor version at a time, between 3.4 and 3.7"));
+            found.add(new HostProblem(
+                    "cannot change directly from etcd " + from + " to " + to,
+                    "change one minor version at a time, between 3.4 and 3.7"));
             return found;
         }
         if (!member.programs().containsKey("etcd")) {
@@ -54,9 +50,7 @@ public final class VersionChangeCheck {
         RestartBlockers.blockers(member, config).forEach(found::add);
         checkDataSpace(member, config, freeSpaceFactor, found);
         if (from.equals(to)
-                || !isReady(
-                        member,
-                        to)) { // in a patch update the target release is unknown here, so assume an
+                || !isReady(member, to)) { // in a patch update the target release is unknown here, so assume an
             // upload
             checkBinarySpace(member, found);
         }
@@ -67,8 +61,7 @@ public final class VersionChangeCheck {
      * Returns the options that a step after the first one would refuse, by translating the
      * configuration from minor to minor. It stops where the configuration cannot be predicted.
      */
-    public static List<HostProblem> ofLaterSteps(
-            DiscoveredMember member, MinorVersion first, MinorVersion target) {
+    public static List<HostProblem> ofLaterSteps(DiscoveredMember member, MinorVersion first, MinorVersion target) {
         DiscoveredMember predicted = member;
         for (MinorVersion from = first; !from.equals(target); from = from.towards(target)) {
             MinorVersion to = from.towards(target);
@@ -83,7 +76,9 @@ public final class VersionChangeCheck {
             if (!translation.refusals().isEmpty()) {
                 return from.equals(first)
                         ? List.of()
-                        : translation.refusals().stream().map(VersionChangeCheck::problem).toList();
+                        : translation.refusals().stream()
+                                .map(VersionChangeCheck::problem)
+                                .toList();
             }
             // The options of the current process no longer apply after the first restart.
             predicted = ConfigFileInstaller.promised(predicted, translation).stopped();
@@ -92,8 +87,7 @@ public final class VersionChangeCheck {
     }
 
     private static HostProblem problem(ConfigTranslation.Refusal refusal) {
-        return new HostProblem(
-                refusal.setting() + " (" + refusal.where() + "): " + refusal.why(), refusal.help());
+        return new HostProblem(refusal.setting() + " (" + refusal.where() + "): " + refusal.why(), refusal.help());
     }
 
     /** Reports that the unit does not exist, and how etcd runs on the host instead. */
@@ -108,74 +102,59 @@ public final class VersionChangeCheck {
         return member.property(DiscoveredMember.ELSEWHERE).isEmpty()
                 ? new HostProblem(
                         member.unit() + " does not start an etcd binary installed on this host",
-                        "point ExecStart at the etcd binary; containers, images and scripts named etcd are not supported")
+                        "point ExecStart at the etcd binary; containers, images and scripts named etcd are not"
+                                + " supported")
                 : new HostProblem(other.why(member.unit(), true), other.help());
     }
 
     /** Reports an install directory that is not writable. */
     public static Optional<HostProblem> readOnlyDirectory(DiscoveredMember member) {
         return member.readOnlyDirectory()
-                .map(directory ->
-                        new HostProblem(
-                                "cannot write to " + directory + ", where etcd is installed",
-                                "make it writable: its file system is read-only, or its attributes"
-                                        + " forbid it"));
+                .map(directory -> new HostProblem(
+                        "cannot write to " + directory + ", where etcd is installed",
+                        "make it writable: its file system is read-only, or its attributes" + " forbid it"));
     }
 
     /** Reports a staging directory that is mounted noexec. */
     public static Optional<HostProblem> noexecDirectory(DiscoveredMember member) {
         return member.noexecDirectory()
-                .map(directory ->
-                        new HostProblem(
-                                "cannot run binaries from "
-                                        + directory
-                                        + ", where new ones are staged: its file system is mounted with noexec",
-                                "remount it with exec, or mount a file system with exec at "
-                                        + MemberScripts.STAGING_DIRECTORY));
+                .map(directory -> new HostProblem(
+                        "cannot run binaries from "
+                                + directory
+                                + ", where new ones are staged: its file system is mounted with noexec",
+                        "remount it with exec, or mount a file system with exec at "
+                                + MemberScripts.STAGING_DIRECTORY));
     }
 
     /**
      * Reports that the member backs the last running API server. Empty if another one is running,
      * or if no other host has one.
      */
-    public static Optional<HostProblem> lastApiServer(
-            DiscoveredMember member, List<DiscoveredMember> others) {
+    public static Optional<HostProblem> lastApiServer(DiscoveredMember member, List<DiscoveredMember> others) {
         boolean runs = StaticPod.hasApiServer(member).orElse(false);
-        List<Boolean> rest =
-                others.stream().flatMap(other -> StaticPod.hasApiServer(other).stream()).toList();
+        List<Boolean> rest = others.stream()
+                .flatMap(other -> StaticPod.hasApiServer(other).stream())
+                .toList();
         return runs && !rest.isEmpty() && !rest.contains(true)
-                ? Optional.of(
-                        new HostProblem(
-                                "its API server is the only one running, and would fail while the member is down",
-                                "start the API servers on the other control-plane nodes first"))
+                ? Optional.of(new HostProblem(
+                        "its API server is the only one running, and would fail while the member is down",
+                        "start the API servers on the other control-plane nodes first"))
                 : Optional.empty();
     }
 
     private static void checkDataSpace(
-            DiscoveredMember member,
-            MemberConfig config,
-            double freeSpaceFactor,
-            List<HostProblem> found) {
+            DiscoveredMember member, MemberConfig config, double freeSpaceFactor, List<HostProblem> found) {
         Optional<DiscoveredMember.DataDirectory> data = member.dataDirectory(config);
         if (data.isEmpty() && config.parseError().isEmpty()) {
-            found.add(
-                    new HostProblem(
-                            "its data directory "
-                                    + config.value("data-dir").orElse("(not configured)")
-                                    + " was not found",
-                            "start the member once, or correct its data-dir"));
+            found.add(new HostProblem(
+                    "its data directory " + config.value("data-dir").orElse("(not configured)") + " was not found",
+                    "start the member once, or correct its data-dir"));
         }
         data.filter(d -> d.freeBytes() < d.dbBytes() * freeSpaceFactor)
-                .ifPresent(d ->
-                        found.add(
-                                new HostProblem(
-                                        "only %s free at %s, where the database takes %s"
-                                                .formatted(
-                                                        mib(d.freeBytes()),
-                                                        d.path(),
-                                                        mib(d.dbBytes())),
-                                        "free %s times the size of the database, or set etcd_free_space"
-                                                .formatted(freeSpaceFactor))));
+                .ifPresent(d -> found.add(new HostProblem(
+                        "only %s free at %s, where the database takes %s"
+                                .formatted(mib(d.freeBytes()), d.path(), mib(d.dbBytes())),
+                        "free %s times the size of the database, or set etcd_free_space".formatted(freeSpaceFactor))));
     }
 
     /** Whether the binaries of this minor version are already staged or installed. */
@@ -183,21 +162,17 @@ public final class VersionChangeCheck {
         return member.installed().map(MinorVersion::of).filter(minor::equals).isPresent()
                 || member.staged().entrySet().stream()
                         .filter(staged -> staged.getValue().containsKey("etcd"))
-                        .anyMatch(staged ->
-                                MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));
+                        .anyMatch(staged -> MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));
     }
 
     private static void checkBinarySpace(DiscoveredMember member, List<HostProblem> found) {
-        member.room()
-                .forEach((directory, bytes) -> {
-                    if (bytes < BINARY_BYTES) {
-                        found.add(
-                                new HostProblem(
-                                        "only %s free at %s, where binaries are staged or installed"
-                                                .formatted(mib(bytes), directory),
-                                        "free " + mib(BINARY_BYTES)));
-                    }
-                });
+        member.room().forEach((directory, bytes) -> {
+            if (bytes < BINARY_BYTES) {
+                found.add(new HostProblem(
+                        "only %s free at %s, where binaries are staged or installed".formatted(mib(bytes), directory),
+                        "free " + mib(BINARY_BYTES)));
+            }
+        });
     }
 
     private static String mib(long bytes) {

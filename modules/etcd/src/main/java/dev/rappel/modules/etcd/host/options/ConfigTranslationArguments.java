@@ -11,18 +11,21 @@ import java.util.Optional;
 /** Arguments of {@code etcd.config}. */
 public record ConfigTranslationArguments(
         @Doc("The systemd unit of etcd; `.service` is optional.")
-                @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
-                @DefaultValue("etcd")
-                @ExampleValue("etcd")
-                String unit,
-        @Doc(
-                        "The version that the configuration is currently written for. Default: the version of the installed binary.")
-                @ExampleValue("3.7")
-                Optional<VersionNumber> from,
+        @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
+        @DefaultValue("etcd")
+        @ExampleValue("etcd")
+        String unit,
+
+        @Doc("The version that the configuration is currently written for. Default: the version of the installed"
+                + " binary.")
+        @ExampleValue("3.7")
+        Optional<VersionNumber> from,
+
         @Doc("The version to translate it for; a minor version is enough.") @ExampleValue("3.6.14")
-                VersionNumber to,
-        @Doc(
-                        "Whether to translate options. `false` only restores the files saved when they were translated from the target version; use it for a stopped member whose options may be for either version.")
-                @DefaultValue("true")
-                @ExampleValue("false")
-                boolean translate) {}
+        VersionNumber to,
+
+        @Doc("Whether to translate options. `false` only restores the files saved when they were translated from"
+                + " the target version; use it for a stopped member whose options may be for either version.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean translate) {}

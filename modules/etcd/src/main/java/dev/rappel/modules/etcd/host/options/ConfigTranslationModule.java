@@ -39,30 +39,22 @@ import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
 
 /** Translates a member's configuration for an adjacent minor version. */
-public final class ConfigTranslationModule
-        implements Module<ConfigTranslationArguments, DiscoveredMember> {
-    public static final ModuleSpec<ConfigTranslationArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.config",
-                            ConfigTranslationArguments.class,
-                            """
-                            Translates the member's configuration for another minor version: unit, drop-ins, \
-                            EnvironmentFile and configuration file. Renames options, removes those that the \
-                            target version does not support, and sets changed defaults explicitly. Refuses \
-                            if dropping an option would be harmful. If the new binary is staged on the host, \
-                            it validates the result.\
-                            """,
-                            """
-                            - name: Translate the configuration for 3.6
-                              etcd.config:
-                                from: 3.7
-                                to: 3.6.14
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "config_file",
-                                    ValueType.Simple.TEXT,
-                                    "The member's configuration file; empty if it uses none."));
+public final class ConfigTranslationModule implements Module<ConfigTranslationArguments, DiscoveredMember> {
+    public static final ModuleSpec<ConfigTranslationArguments> SPEC = ModuleSpec.of(
+                    "etcd.config", ConfigTranslationArguments.class, """
+                    Translates the member's configuration for another minor version: unit, drop-ins, \
+                    EnvironmentFile and configuration file. Renames options, removes those that the \
+                    target version does not support, and sets changed defaults explicitly. Refuses \
+                    if dropping an option would be harmful. If the new binary is staged on the host, \
+                    it validates the result.\
+                    """, """
+                    - name: Translate the configuration for 3.6
+                      etcd.config:
+                        from: 3.7
+                        to: 3.6.14
+                    """)
+            .results(new DeclaredOutput(
+                    "config_file", ValueType.Simple.TEXT, "The member's configuration file; empty if it uses none."));
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NOTES = MemberScripts.STAGING_DIRECTORY + "/config/";
@@ -78,34 +70,26 @@ public final class ConfigTranslationModule
     }
 
     @Override
-    public ObservationMethod<DiscoveredMember> observe(
-            ModuleCall<ConfigTranslationArguments> call) {
+    public ObservationMethod<DiscoveredMember> observe(ModuleCall<ConfigTranslationArguments> call) {
         String unit = call.args().unit();
-        return new ObservationMethod.Scripted<>(
-                discovery.ask(unit), reply -> discovery.answer(unit, reply));
+        return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> discovery.answer(unit, reply));
     }
 
     /** The options of a running member are partly read from its process. */
     @Override
     public DiscoveredMember predict(
-            DiscoveredMember observed,
-            ModuleCall<ConfigTranslationArguments> call,
-            List<Act> earlier) {
-        return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true)
-                ? observed
-                : observed.stopped();
+            DiscoveredMember observed, ModuleCall<ConfigTranslationArguments> call, List<Act> earlier) {
+        return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true) ? observed : observed.stopped();
     }
 
     @Override
-    public Change<DiscoveredMember> diff(
-            DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+    public Change<DiscoveredMember> diff(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();
         }
         MinorVersion to = MinorVersion.of(call.args().to());
-        Optional<MinorVersion> from =
-                call.args().from().or(member::installed).map(MinorVersion::of);
+        Optional<MinorVersion> from = call.args().from().or(member::installed).map(MinorVersion::of);
         if (from.isEmpty()) {
             return new Change.Blocked<>(
                     "cannot determine which etcd version the configuration is written for",
@@ -123,8 +107,7 @@ public final class ConfigTranslationModule
         if (!call.args().translate()) {
             return new Change.None<>();
         }
-        ConfigTranslation translation =
-                ConfigTranslator.translate(member.config(from.get()), from.get(), to);
+        ConfigTranslation translation = ConfigTranslator.translate(member.config(from.get()), from.get(), to);
         if (!translation.refusals().isEmpty()) {
             return new Change.Blocked<>(
                     translation.refusals().stream()
@@ -137,85 +120,55 @@ public final class ConfigTranslationModule
         }
         List<Act> acts = new ArrayList<>();
         String version = BinaryModule.plain(call.args().to());
-        acts.add(
-                ConfigFileInstaller.check(
-                        call.args().to().toString(),
-                        MemberScripts.STAGING_DIRECTORY + "/" + version,
-                        translation));
+        acts.add(ConfigFileInstaller.check(
+                call.args().to().toString(), MemberScripts.STAGING_DIRECTORY + "/" + version, translation));
         boolean begun = PreviousMinorConfig.isUnderWay(member, from.get());
         for (FileChange file : translation.files()) {
-            acts.add(
-                    ConfigFileInstaller.write(
-                            member,
-                            translation,
-                            file,
-                            backupSteps(member, file, from.get(), to, begun)));
+            acts.add(ConfigFileInstaller.write(
+                    member, translation, file, backupSteps(member, file, from.get(), to, begun)));
             begun = true;
         }
         return new Change.Some<>(acts, ConfigFileInstaller.promised(member, translation), Set.of());
     }
 
     private static Change<DiscoveredMember> restored(
-            DiscoveredMember member,
-            PreviousMinorConfig before,
-            MinorVersion from,
-            MinorVersion to) {
+            DiscoveredMember member, PreviousMinorConfig before, MinorVersion from, MinorVersion to) {
         List<Act> acts = new ArrayList<>();
         for (DiscoveredMember.TranslatedFile past : before.files()) {
             Optional<FoundText> now = ConfigFileInstaller.found(member, past.path());
             String text = now.map(FoundText::text).orElse("");
             boolean existedBefore = past.before().isPresent();
-            acts.add(
-                    new Act(
-                            existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
-                            past.path(),
-                            (existedBefore
-                                            ? "restored as it was for etcd "
-                                            : "did not exist with etcd ")
-                                    + to,
-                            Optional.of(
-                                    new Act.Difference(
-                                            ConfigFileInstaller.text(text),
-                                            ConfigFileInstaller.text(past.before().orElse("")))),
-                            false,
-                            existedBefore
-                                    ? putBack(member, past, past.before().get(), from)
-                                    : List.of(MemberScripts.run("gone.sh", TIMEOUT, past.path()))));
+            acts.add(new Act(
+                    existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
+                    past.path(),
+                    (existedBefore ? "restored as it was for etcd " : "did not exist with etcd ") + to,
+                    Optional.of(new Act.Difference(
+                            ConfigFileInstaller.text(text),
+                            ConfigFileInstaller.text(past.before().orElse("")))),
+                    false,
+                    existedBefore
+                            ? putBack(member, past, past.before().get(), from)
+                            : List.of(MemberScripts.run("gone.sh", TIMEOUT, past.path()))));
         }
-        return acts.isEmpty()
-                ? new Change.None<>()
-                : new Change.Some<>(acts, before.restored(member), Set.of());
+        return acts.isEmpty() ? new Change.None<>() : new Change.Some<>(acts, before.restored(member), Set.of());
     }
 
     private static List<Step> putBack(
             DiscoveredMember member, DiscoveredMember.TranslatedFile past, String text, MinorVersion from) {
         List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
         steps.add(backUp(past.path(), from));
-        steps.add(
-                ConfigFileInstaller.put(
-                        past.path(), text, ConfigFileInstaller.found(member, past.path())));
+        steps.add(ConfigFileInstaller.put(past.path(), text, ConfigFileInstaller.found(member, past.path())));
         steps.add(MemberScripts.run("settle.sh", TIMEOUT, past.path()));
         return steps;
     }
 
     /** Returns the steps that back up a file and record its translation, for a rollback. */
     private static List<Step> backupSteps(
-            DiscoveredMember member,
-            FileChange file,
-            MinorVersion from,
-            MinorVersion to,
-            boolean begun) {
+            DiscoveredMember member, FileChange file, MinorVersion from, MinorVersion to, boolean begun) {
         String notes = NOTES + member.unit() + "." + from;
         String sum = Sha256.of(file.after().getBytes(StandardCharsets.UTF_8));
         Step note =
-                MemberScripts.run(
-                        "note.sh",
-                        TIMEOUT,
-                        notes,
-                        begun ? "more" : "new",
-                        sum,
-                        file.path(),
-                        to.toString());
+                MemberScripts.run("note.sh", TIMEOUT, notes, begun ? "more" : "new", sum, file.path(), to.toString());
         return ConfigFileInstaller.found(member, file.path()).isPresent()
                 ? List.of(backUp(file.path(), from), note)
                 : List.of(note);
@@ -249,17 +202,14 @@ public final class ConfigTranslationModule
     }
 
     @Override
-    public Value.MapValue result(
-            DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+    public Value.MapValue result(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
         LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
-        Optional<MinorVersion> minor =
-                call.args().from().or(member::installed).map(MinorVersion::of);
+        Optional<MinorVersion> minor = call.args().from().or(member::installed).map(MinorVersion::of);
         fields.put(
                 "config_file",
-                new Value.Text(
-                        minor.filter(m -> ConfigTranslator.supports(m, m))
-                                .flatMap(m -> member.config(m).configFile())
-                                .orElse("")));
+                new Value.Text(minor.filter(m -> ConfigTranslator.supports(m, m))
+                        .flatMap(m -> member.config(m).configFile())
+                        .orElse("")));
         return new Value.MapValue(fields);
     }
 
@@ -268,33 +218,27 @@ public final class ConfigTranslationModule
      * restored, and may lack some of the original options.
      */
     @Override
-    public Optional<Message> message(
-            DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+    public Optional<Message> message(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
         MinorVersion to = MinorVersion.of(call.args().to());
-        Optional<MinorVersion> from =
-                call.args().from().or(member::installed).map(MinorVersion::of);
+        Optional<MinorVersion> from = call.args().from().or(member::installed).map(MinorVersion::of);
         if (from.isEmpty() || PreviousMinorConfig.of(member, from.get(), to).isPresent()) {
             return Optional.empty();
         }
-        List<String> kept =
-                PreviousMinorConfig.written(member, from.get(), to).stream()
-                        .filter(p -> p.before().isPresent())
-                        .filter(p ->
-                                !ConfigFileInstaller.found(member, p.path())
-                                        .map(FoundText::text)
-                                        .equals(p.before()))
-                        .map(p -> backupPath(p.path(), to))
-                        .toList();
+        List<String> kept = PreviousMinorConfig.written(member, from.get(), to).stream()
+                .filter(p -> p.before().isPresent())
+                .filter(p -> !ConfigFileInstaller.found(member, p.path())
+                        .map(FoundText::text)
+                        .equals(p.before()))
+                .map(p -> backupPath(p.path(), to))
+                .toList();
         return kept.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Message(
-                                new Value.Text(
-                                        "the configuration has changed since it was written for"
-                                                + " etcd "
-                                                + to
-                                                + ", and may lack options that it had then: check "
-                                                + String.join(", ", kept)),
-                                0));
+                : Optional.of(new Message(
+                        new Value.Text("the configuration has changed since it was written for"
+                                + " etcd "
+                                + to
+                                + ", and may lack options that it had then: check "
+                                + String.join(", ", kept)),
+                        0));
     }
 }

@@ -25,24 +25,16 @@ public final class ConfigValidator {
      *     starting
      */
     public static Optional<String> problem(
-            HostAccess host,
-            String binary,
-            MemberConfig config,
-            MinorVersion minor,
-            List<String> flags)
+            HostAccess host, String binary, MemberConfig config, MinorVersion minor, List<String> flags)
             throws Failure, InterruptedException {
-        Optional<String> known =
-                FileValueCheck.firstError(config, minor)
-                        .or(() -> OptionConflicts.of(config).findFirst().map(HostProblem::what));
+        Optional<String> known = FileValueCheck.firstError(config, minor)
+                .or(() -> OptionConflicts.of(config).findFirst().map(HostProblem::what));
         if (known.isPresent()) {
             return known;
         }
-        ScriptResult result =
-                host.run(
-                        ScriptFactory.reading(
-                                MemberDiscovery.text("oracle.sh"),
-                                Stream.concat(Stream.of(binary), flags.stream())
-                                        .toArray(String[]::new)));
+        ScriptResult result = host.run(ScriptFactory.reading(
+                MemberDiscovery.text("oracle.sh"),
+                Stream.concat(Stream.of(binary), flags.stream()).toArray(String[]::new)));
         return result.ok() ? Optional.empty() : result.lines().stream().findFirst();
     }
 }

@@ -43,8 +43,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
      *     change
      * @param rejection the error with which the installed binary rejects the new values
      */
-    record State(
-            DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection) {
+    record State(DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection) {
         State with(DiscoveredMember other) {
             return new State(other, listed, rejection);
         }
@@ -54,21 +53,17 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
     public record OptionsWritten(DiscoveredMember member) implements Effect {}
 
     public static final ModuleSpec<OptionsArguments> SPEC =
-            ModuleSpec.of(
-                    "etcd.options",
-                    OptionsArguments.class,
-                    """
-                    Sets options of the member wherever they are defined: as a flag in the unit, as \
-                            a variable, or in the configuration file. A new option is added to the \
-                            configuration file or to a drop-in. The installed binary validates the values \
-                            before any file is changed; they take effect after `etcd.start`.\
-                    """,
-                    """
-                    - name: Write raft snapshots more often
-                      etcd.options:
-                        options: {snapshot-count: 10000}
-                      become: true
-                    """);
+            ModuleSpec.of("etcd.options", OptionsArguments.class, """
+                Sets options of the member wherever they are defined: as a flag in the unit, as \
+                        a variable, or in the configuration file. A new option is added to the \
+                        configuration file or to a drop-in. The installed binary validates the values \
+                        before any file is changed; they take effect after `etcd.start`.\
+                """, """
+                - name: Write raft snapshots more often
+                  etcd.options:
+                    options: {snapshot-count: 10000}
+                  become: true
+                """);
 
     private final MemberDiscovery discovery;
 
@@ -86,8 +81,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
         return new ObservationMethod.Direct<>(host -> observe(host, call));
     }
 
-    private State observe(HostAccess host, ModuleCall<OptionsArguments> call)
-            throws Failure, InterruptedException {
+    private State observe(HostAccess host, ModuleCall<OptionsArguments> call) throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, call.args().access().unit());
         Map<String, String> options = call.args().options();
         Optional<MinorVersion> minor = RestartBlockers.minor(member);
@@ -100,32 +94,29 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
         // A configuration file takes durations as bare numbers, which flags do not; OptionSetter
         // checks those.
         boolean inFile = member.config(minor.get()).configFile().isPresent();
-        List<String> flags =
-                options.entrySet().stream()
-                        .filter(option ->
-                                !option.getValue().isEmpty()
-                                        && RestartBlockers.isLiteral(option.getValue()))
-                        .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
-                        .map(option -> "--" + option.getKey() + "=" + option.getValue())
-                        .toList();
+        List<String> flags = options.entrySet().stream()
+                .filter(option -> !option.getValue().isEmpty() && RestartBlockers.isLiteral(option.getValue()))
+                .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
+                .map(option -> "--" + option.getKey() + "=" + option.getValue())
+                .toList();
         return new State(
                 member,
                 options.containsKey(PeerUrlCheck.OPTION)
-                        ? PeerUrlCheck.listed(
-                                host, MemberAccessByHost.of(call, OptionsArguments::access))
+                        ? PeerUrlCheck.listed(host, MemberAccessByHost.of(call, OptionsArguments::access))
                         : Optional.empty(),
                 RestartBlockers.rejection(
-                        host, Objects.requireNonNull(member.programs().get("etcd")).path(), flags));
+                        host,
+                        Objects.requireNonNull(member.programs().get("etcd")).path(),
+                        flags));
     }
 
     @Override
     public State predict(State observed, ModuleCall<OptionsArguments> call, List<Act> earlier) {
-        return observed.with(
-                earlier.stream()
-                        .flatMap(act -> act.effects(OptionsWritten.class))
-                        .map(OptionsWritten::member)
-                        .filter(member -> member.unit().equals(observed.member().unit()))
-                        .reduce(observed.member(), (_, last) -> last));
+        return observed.with(earlier.stream()
+                .flatMap(act -> act.effects(OptionsWritten.class))
+                .map(OptionsWritten::member)
+                .filter(member -> member.unit().equals(observed.member().unit()))
+                .reduce(observed.member(), (_, last) -> last));
     }
 
     @Override
@@ -135,19 +126,17 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
         if (refusal.isPresent()) {
             return refusal.get().blocked();
         }
-        Optional<MinorVersion> minor =
-                member.installed()
-                        .map(MinorVersion::of)
-                        .filter(installed -> ConfigTranslator.supports(installed, installed));
+        Optional<MinorVersion> minor = member.installed()
+                .map(MinorVersion::of)
+                .filter(installed -> ConfigTranslator.supports(installed, installed));
         if (minor.isEmpty()) {
             return VersionChangeCheck.noProgram(member).blocked();
         }
-        ConfigTranslation translation =
-                OptionSetter.set(
-                        member.config(minor.get()),
-                        minor.get(),
-                        call.args().options(),
-                        call.args().why());
+        ConfigTranslation translation = OptionSetter.set(
+                member.config(minor.get()),
+                minor.get(),
+                call.args().options(),
+                call.args().why());
         if (!translation.refusals().isEmpty()) {
             return new Change.Blocked<>(
                     translation.refusals().stream()
@@ -166,7 +155,8 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
                             + state.rejection().get(),
                     "use the flag's format: sizes in bytes (8589934592), durations with a unit (5s)");
         }
-        long database = member.data().stream().mapToLong(DataDirectory::dbBytes).max().orElse(0);
+        long database =
+                member.data().stream().mapToLong(DataDirectory::dbBytes).max().orElse(0);
         if (Optional.ofNullable(call.args().options().get("quota-backend-bytes"))
                 .flatMap(OptionResourceCosts::quota)
                 .filter(quota -> quota <= database)
@@ -179,26 +169,22 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
                     Change.Lifted.BY_ACTS);
         }
         DiscoveredMember predicted = ConfigFileInstaller.promised(member, translation);
-        Optional<HostProblem> moved =
-                state.listed()
-                        .flatMap(listed ->
-                                PeerUrlCheck.problem(
-                                        listed,
-                                        PeerUrlCheck.listenUrls(member.config(minor.get())),
-                                        PeerUrlCheck.listenUrls(predicted.config(minor.get()))));
+        Optional<HostProblem> moved = state.listed()
+                .flatMap(listed -> PeerUrlCheck.problem(
+                        listed,
+                        PeerUrlCheck.listenUrls(member.config(minor.get())),
+                        PeerUrlCheck.listenUrls(predicted.config(minor.get()))));
         if (moved.isPresent()) {
             return moved.get().blocked();
         }
         List<Act> acts = new ArrayList<>();
-        acts.add(
-                ConfigFileInstaller.check(
-                        member.installed().orElseThrow().written(),
-                        Objects.requireNonNull(member.programs().get("etcd")).path(),
-                        translation));
+        acts.add(ConfigFileInstaller.check(
+                member.installed().orElseThrow().written(),
+                Objects.requireNonNull(member.programs().get("etcd")).path(),
+                translation));
         for (FileChange file : translation.files()) {
-            acts.add(
-                    ConfigFileInstaller.write(member, translation, file, List.of())
-                            .having(List.of(new OptionsWritten(predicted))));
+            acts.add(ConfigFileInstaller.write(member, translation, file, List.of())
+                    .having(List.of(new OptionsWritten(predicted))));
         }
         return new Change.Some<>(acts, state.with(predicted), Set.of());
     }

@@ -47,19 +47,15 @@ public final class PeerUrlCheck {
 
     /** Compares the flags and variables of the running process with the configuration on disk. */
     public static Optional<HostProblem> ofPendingConfig(
-            HostAccess host,
-            DiscoveredMember member,
-            MemberConfig config,
-            MemberAccessByHost connections)
+            HostAccess host, DiscoveredMember member, MemberConfig config, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         String next = listenUrls(config);
-        Optional<String> running =
-                member.process()
-                        .filter(_ -> config.configFile().isEmpty() && config.parseError().isEmpty())
-                        .map(process ->
-                                ProcessOptionsReader.of(process.command(), process.environment())
-                                        .getOrDefault(OPTION, DEFAULT))
-                        .filter(urls -> !urls.equals(next));
+        Optional<String> running = member.process()
+                .filter(_ ->
+                        config.configFile().isEmpty() && config.parseError().isEmpty())
+                .map(process -> ProcessOptionsReader.of(process.command(), process.environment())
+                        .getOrDefault(OPTION, DEFAULT))
+                .filter(urls -> !urls.equals(next));
         return running.isEmpty()
                 ? Optional.empty()
                 : listed(host, connections).flatMap(listed -> problem(listed, running.get(), next));
@@ -76,12 +72,11 @@ public final class PeerUrlCheck {
         if (!RestartBlockers.isLiteral(after) || !serves(before, member) || serves(after, member)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new HostProblem(
-                        "with %s=%s the member would no longer listen at %s, its peer URL in the member list: its peers could not reach it"
-                                .formatted(OPTION, after, String.join(",", member.peerUrls())),
-                        "move one member at a time: run `etcdctl member update %s --peer-urls=NEW_URL`, then this playbook with the option set for that host only. Before moving to https, give all members their peer TLS options"
-                                .formatted(MemberStatus.hex(member.id()))));
+        return Optional.of(new HostProblem(
+                "with %s=%s the member would no longer listen at %s, its peer URL in the member list: its peers could not reach it"
+                        .formatted(OPTION, after, String.join(",", member.peerUrls())),
+                "move one member at a time: run `etcdctl member update %s --peer-urls=NEW_URL`, then this playbook with the option set for that host only. Before moving to https, give all members their peer TLS options"
+                        .formatted(MemberStatus.hex(member.id()))));
     }
 
     private static boolean serves(String listenUrls, ListedMember member) {

@@ -28,24 +28,19 @@ public final class CrashLoopWatch {
      * @throws Failure of kind FAILED, with the member's log, if it will not come up
      */
     public void check(HostAccess host) throws Failure, InterruptedException {
-        String[] state = host.run(ScriptFactory.reading(SCRIPT, unit)).out().strip().split(" ", 2);
+        String[] state =
+                host.run(ScriptFactory.reading(SCRIPT, unit)).out().strip().split(" ", 2);
         if (state[0].equals("failed")) {
             throw failure(host, "it crashed, and systemd does not restart it");
         }
-        if (state[0].equals("restarting")
-                && crashedStarts.add(state[1])
-                && crashedStarts.size() >= MAX_CRASHES) {
+        if (state[0].equals("restarting") && crashedStarts.add(state[1]) && crashedStarts.size() >= MAX_CRASHES) {
             throw failure(host, "it keeps crashing");
         }
     }
 
     private Failure failure(HostAccess host, String why) throws Failure, InterruptedException {
-        String log =
-                host.run(
-                                ScriptFactory.reading(
-                                        "journalctl -q -o cat --no-pager -n 200 -u \"$1\"", unit))
-                        .out();
-        return JournalExplainer.failure(
-                host.name(), unit, new ScriptResult(1, "why " + why + "\n" + log, ""));
+        String log = host.run(ScriptFactory.reading("journalctl -q -o cat --no-pager -n 200 -u \"$1\"", unit))
+                .out();
+        return JournalExplainer.failure(host.name(), unit, new ScriptResult(1, "why " + why + "\n" + log, ""));
     }
 }

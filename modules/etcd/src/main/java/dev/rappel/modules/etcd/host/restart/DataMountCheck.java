@@ -34,29 +34,22 @@ public final class DataMountCheck {
      * @param assumeMounted whether the operator vouches for the mounts; data in memory is still
      *     refused
      */
-    static Optional<HostProblem> problem(
-            HostAccess host, DiscoveredMember member, boolean assumeMounted)
+    static Optional<HostProblem> problem(HostAccess host, DiscoveredMember member, boolean assumeMounted)
             throws Failure, InterruptedException {
         // Only root can see which of the configured directories holds the database.
-        Stream<String> data =
-                member.data().stream()
-                        .filter(dir ->
-                                dir.isOpen()
-                                        || !member.isRoot()
-                                        || (member.process().isEmpty() && dir.dbBytes() > 0))
-                        .flatMap(dir ->
-                                Stream.of(
-                                        dir.path(),
-                                        dir.path() + "/member/snap",
-                                        dir.path() + "/member/wal"));
-        Optional<String> wal =
-                RestartBlockers.minor(member)
-                        .flatMap(_ -> member.option("wal-dir"))
-                        .map(dir ->
-                                member.process().map(process -> process.absolute(dir)).orElse(dir));
+        Stream<String> data = member.data().stream()
+                .filter(dir ->
+                        dir.isOpen() || !member.isRoot() || (member.process().isEmpty() && dir.dbBytes() > 0))
+                .flatMap(dir -> Stream.of(dir.path(), dir.path() + "/member/snap", dir.path() + "/member/wal"));
+        Optional<String> wal = RestartBlockers.minor(member)
+                .flatMap(_ -> member.option("wal-dir"))
+                .map(dir ->
+                        member.process().map(process -> process.absolute(dir)).orElse(dir));
         String[] directories = Stream.concat(data, wal.stream()).toArray(String[]::new);
-        List<String> lines =
-                host.run(ScriptFactory.reading(SCRIPT, directories)).out().lines().toList();
+        List<String> lines = host.run(ScriptFactory.reading(SCRIPT, directories))
+                .out()
+                .lines()
+                .toList();
         for (int i = 0; i + 2 < lines.size(); i += 3) {
             if (lines.get(i).equals("memory") || !assumeMounted) {
                 return Optional.of(problem(lines.get(i), lines.get(i + 1), lines.get(i + 2)));
@@ -66,38 +59,25 @@ public final class DataMountCheck {
     }
 
     private static HostProblem problem(String kind, String mountPoint, String directory) {
-        String lost =
-                "after a reboot the member would start without its data in " + directory + ": ";
-        String override =
-                "; if the host does boot with the data in place, set etcd_assume_mounted=true";
+        String lost = "after a reboot the member would start without its data in " + directory + ": ";
+        String override = "; if the host does boot with the data in place, set etcd_assume_mounted=true";
         return switch (kind) {
             case "memory" ->
-                    new HostProblem(
-                            "the member's data is in memory ("
-                                    + directory
-                                    + ") and would be gone after a reboot",
-                            "move it to a disk first, or replace the member: etcd-replace-member.yml");
+                new HostProblem(
+                        "the member's data is in memory (" + directory + ") and would be gone after a reboot",
+                        "move it to a disk first, or replace the member: etcd-replace-member.yml");
             case "manual" ->
-                    new HostProblem(
-                            lost
-                                    + "neither /etc/fstab nor a mount unit mounts "
-                                    + mountPoint
-                                    + " at boot",
-                            "add it to /etc/fstab" + override);
+                new HostProblem(
+                        lost + "neither /etc/fstab nor a mount unit mounts " + mountPoint + " at boot",
+                        "add it to /etc/fstab" + override);
             case "source" ->
-                    new HostProblem(
-                            lost
-                                    + "the source of "
-                                    + mountPoint
-                                    + " in /etc/fstab differs from the one mounted now",
-                            "correct /etc/fstab" + override);
+                new HostProblem(
+                        lost + "the source of " + mountPoint + " in /etc/fstab differs from the one mounted now",
+                        "correct /etc/fstab" + override);
             default ->
-                    new HostProblem(
-                            lost
-                                    + "/etc/fstab mounts "
-                                    + mountPoint
-                                    + " over it, which is not mounted now",
-                            "remove the entry, or move the data there" + override);
+                new HostProblem(
+                        lost + "/etc/fstab mounts " + mountPoint + " over it, which is not mounted now",
+                        "remove the entry, or move the data there" + override);
         };
     }
 }

@@ -14,27 +14,28 @@ import java.util.Optional;
 /** Arguments of {@code etcd.reboot}: those of {@code reboot}, and those for the member's guard. */
 public record MemberRebootArguments(
         @FlattenedRecord RebootArguments reboot,
-        @Doc(
-                        "How long to wait for an unhealthy peer to recover before refusing the reboot. Default: 20 seconds.")
-                @DefaultFromVariable("etcd_quorum_timeout")
-                @ExampleValue("2m")
-                Optional<Duration> quorumTimeout,
-        @Doc(
-                        "The alarms to tolerate once the member is serving, as returned by etcd.health. Default: those active right before the reboot.")
-                @ExampleValue("\"{{health.alarms}}\"")
-                Optional<String> alarms,
-        @Doc(
-                        "Reboot even if neither `/etc/fstab` nor a mount unit appears to mount the member's data at boot.")
-                @DefaultFromVariable("etcd_assume_mounted")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean assumeMounted,
+
+        @Doc("How long to wait for an unhealthy peer to recover before refusing the reboot. Default: 20 seconds.")
+        @DefaultFromVariable("etcd_quorum_timeout")
+        @ExampleValue("2m")
+        Optional<Duration> quorumTimeout,
+
+        @Doc("The alarms to tolerate once the member is serving, as returned by etcd.health. Default: those active"
+                + " right before the reboot.")
+        @ExampleValue("\"{{health.alarms}}\"")
+        Optional<String> alarms,
+
+        @Doc("Reboot even if neither `/etc/fstab` nor a mount unit appears to mount the member's data at boot.")
+        @DefaultFromVariable("etcd_assume_mounted")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean assumeMounted,
+
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
 
     /** Returns the equivalent {@code etcd.start} arguments. A reboot always restarts the member. */
     MemberRestartArguments start() {
-        return new MemberRestartArguments(
-                Optional.empty(), false, true, quorumTimeout, alarms, access);
+        return new MemberRestartArguments(Optional.empty(), false, true, quorumTimeout, alarms, access);
     }
 }

@@ -32,8 +32,7 @@ import java.util.function.Predicate;
  * Reboots a member's host. Delegates the reboot to {@code reboot}, and the quorum check, the
  * startup checks and the wait for the member to {@code etcd.start}.
  */
-public final class MemberRebootModule
-        implements Module<MemberRebootArguments, MemberRebootModule.State> {
+public final class MemberRebootModule implements Module<MemberRebootArguments, MemberRebootModule.State> {
     /**
      * The host and its member.
      *
@@ -41,23 +40,19 @@ public final class MemberRebootModule
      */
     public record State(BootState host, RestartNeed member, Optional<HostProblem> loss) {}
 
-    public static final ModuleSpec<MemberRebootArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.reboot",
-                            MemberRebootArguments.class,
-                            """
-                            Reboots a member's host, like `reboot`. Right before, the guard checks that the \
-                            cluster keeps its quorum and transfers leadership. The task ends once the member \
-                            is serving again. Refuses to reboot if the member is not enabled at boot, or \
-                            would not start with the files on disk.\
-                            """,
-                            """
-                            - name: Boot the new kernel
-                              etcd.reboot:
-                                only_if_needed: true
-                              become: true
-                            """)
-                    .results(RebootModule.SPEC.result().toArray(DeclaredOutput[]::new));
+    public static final ModuleSpec<MemberRebootArguments> SPEC = ModuleSpec.of(
+                    "etcd.reboot", MemberRebootArguments.class, """
+                    Reboots a member's host, like `reboot`. Right before, the guard checks that the \
+                    cluster keeps its quorum and transfers leadership. The task ends once the member \
+                    is serving again. Refuses to reboot if the member is not enabled at boot, or \
+                    would not start with the files on disk.\
+                    """, """
+                    - name: Boot the new kernel
+                      etcd.reboot:
+                        only_if_needed: true
+                      become: true
+                    """)
+            .results(RebootModule.SPEC.result().toArray(DeclaredOutput[]::new));
 
     private final RebootModule reboot = new RebootModule();
     private final MemberRestartModule start;
@@ -72,12 +67,10 @@ public final class MemberRebootModule
     }
 
     private static ModuleCall<RebootArguments> host(ModuleCall<MemberRebootArguments> call) {
-        return new ModuleCall<>(
-                call.args().reboot(), Map.of(), Map.of(), Map.of(), call.secret(), call.done());
+        return new ModuleCall<>(call.args().reboot(), Map.of(), Map.of(), Map.of(), call.secret(), call.done());
     }
 
-    private static ModuleCall<MemberRestartArguments> member(
-            ModuleCall<MemberRebootArguments> call) {
+    private static ModuleCall<MemberRestartArguments> member(ModuleCall<MemberRebootArguments> call) {
         return new ModuleCall<>(
                 call.args().start(),
                 Map.of(),
@@ -100,8 +93,7 @@ public final class MemberRebootModule
     }
 
     @Override
-    public State predict(
-            State observed, ModuleCall<MemberRebootArguments> call, List<Act> earlier) {
+    public State predict(State observed, ModuleCall<MemberRebootArguments> call, List<Act> earlier) {
         return new State(
                 reboot.predict(observed.host(), host(call), earlier),
                 start.predict(observed.member(), member(call), earlier),
@@ -118,36 +110,32 @@ public final class MemberRebootModule
         return switch (reboot.diff(state.host(), host(call))) {
             case Change.None<BootState> _ -> new Change.None<>();
             case Change.Blocked<BootState>(String why, String help, Change.Lifted lifted) ->
-                    new Change.Blocked<>(why, help, lifted);
+                new Change.Blocked<>(why, help, lifted);
             case Change.Some<BootState> some -> diff(state, call, some);
         };
     }
 
-    private Change<State> diff(
-            State state, ModuleCall<MemberRebootArguments> call, Change.Some<BootState> some) {
+    private Change<State> diff(State state, ModuleCall<MemberRebootArguments> call, Change.Some<BootState> some) {
         if (state.loss().isPresent()) {
             return state.loss().get().blocked();
         }
         DiscoveredMember member = state.member().member();
         return switch (start.diff(state.member(), member(call))) {
             case Change.Blocked<RestartNeed>(String why, String help, Change.Lifted lifted) ->
-                    new Change.Blocked<>(why, help, lifted);
+                new Change.Blocked<>(why, help, lifted);
             case Change.None<RestartNeed> _ ->
-                    throw new IllegalStateException("etcd.start with `always` planned no change");
-            case Change.Some<RestartNeed> _ when !member.startsWithHost() ->
-                    new Change.Blocked<>(
-                            member.unit() + " is not enabled to start at boot",
-                            "run `systemctl enable " + member.unit() + "` on that host",
-                            Change.Lifted.BY_ACTS);
+                throw new IllegalStateException("etcd.start with `always` planned no change");
+            case Change.Some<RestartNeed> _
+            when !member.startsWithHost() ->
+                new Change.Blocked<>(
+                        member.unit() + " is not enabled to start at boot",
+                        "run `systemctl enable " + member.unit() + "` on that host",
+                        Change.Lifted.BY_ACTS);
             case Change.Some<RestartNeed> starts -> {
                 PlannedMemberStart effect = PlannedMemberStart.of(starts.acts().getFirst());
                 yield new Change.Some<>(
                         some.acts().stream()
-                                .map(act ->
-                                        act.declaring(
-                                                List.of(
-                                                        effect,
-                                                        new PlannedUnitState(member.unit(), true))))
+                                .map(act -> act.declaring(List.of(effect, new PlannedUnitState(member.unit(), true))))
                                 .toList(),
                         new State(some.promised(), starts.promised(), state.loss()),
                         some.unknown());
@@ -171,8 +159,7 @@ public final class MemberRebootModule
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<MemberRebootArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<MemberRebootArguments> call, Change.Some<State> change) {
         return RebootModule.UNDO;
     }
 
@@ -195,8 +182,7 @@ public final class MemberRebootModule
 
     /** A rollback does not reboot the host, so it needs no guard. */
     @Override
-    public GuardVerdict guardUndo(
-            HostAccess host, ModuleCall<MemberRebootArguments> call, Act act) {
+    public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRebootArguments> call, Act act) {
         return GuardVerdict.UNCONDITIONAL;
     }
 

@@ -15,28 +15,33 @@ import java.util.function.Predicate;
 
 /** Arguments of {@code etcd.start}; the guard connects to the members with {@code access}. */
 public record MemberRestartArguments(
-        @Doc(
-                        "How long the member may take to stop, and how long to start serving. Raise it for a large database, or a member that needs a snapshot from the leader. Default: 3 minutes each, or the unit's TimeoutStopSec and TimeoutStartSec if longer; 30 minutes if those are infinity.")
-                @DefaultFromVariable("etcd_start_deadline")
-                @ExampleValue("15m")
-                Optional<Duration> deadline,
+        @Doc("How long the member may take to stop, and how long to start serving. Raise it for a large database,"
+                + " or a member that needs a snapshot from the leader. Default: 3 minutes each, or the unit's"
+                + " TimeoutStopSec and TimeoutStartSec if longer; 30 minutes if those are infinity.")
+        @DefaultFromVariable("etcd_start_deadline")
+        @ExampleValue("15m")
+        Optional<Duration> deadline,
+
         @Doc("`true`: only inspect the member; the result reports whether it is `fresh`.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean readOnly,
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean readOnly,
+
         @Doc("`true`: restart the member once even if nothing has changed.")
-                @DefaultValue("false")
-                @ExampleValue("true")
-                boolean always,
-        @Doc(
-                        "How long to wait for an unhealthy peer to recover before refusing the restart. Default: 20 seconds.")
-                @DefaultFromVariable("etcd_quorum_timeout")
-                @ExampleValue("2m")
-                Optional<Duration> quorumTimeout,
-        @Doc(
-                        "The alarms to tolerate, as returned by etcd.health. Any other alarm blocks the restart, or fails the task if it appears afterwards. Default: those active right before the restart.")
-                @ExampleValue("\"{{health.alarms}}\"")
-                Optional<String> alarms,
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean always,
+
+        @Doc("How long to wait for an unhealthy peer to recover before refusing the restart. Default: 20 seconds.")
+        @DefaultFromVariable("etcd_quorum_timeout")
+        @ExampleValue("2m")
+        Optional<Duration> quorumTimeout,
+
+        @Doc("The alarms to tolerate, as returned by etcd.health. Any other alarm blocks the restart, or fails the"
+                + " task if it appears afterwards. Default: those active right before the restart.")
+        @ExampleValue("\"{{health.alarms}}\"")
+        Optional<String> alarms,
+
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
     /** Returns a predicate for the tolerated alarms; empty if {@code alarms} is not set. */

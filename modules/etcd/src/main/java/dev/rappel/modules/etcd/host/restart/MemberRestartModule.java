@@ -58,36 +58,31 @@ import java.util.function.Predicate;
  * serving.
  */
 public final class MemberRestartModule implements Module<MemberRestartArguments, RestartNeed> {
-    public static final ModuleSpec<MemberRestartArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.start",
-                            MemberRestartArguments.class,
-                            """
-                            Ensures that the member is serving with the binary and configuration on disk. \
-                            Restarts it only if either has changed, and starts it if it is stopped. Right \
-                            before the stop, the guard checks that the cluster keeps its quorum and \
-                            transfers leadership. If the new process does not serve, the reason is read from \
-                            its journal. Services that require the member are stopped with it and started \
-                            again before the task ends.\
-                            """,
-                            """
-                            - name: Restart the member if it has changed
-                              etcd.start:
-                                deadline: 5m
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "version", ValueType.Simple.TEXT, "The running version."),
-                            new DeclaredOutput(
-                                    "fresh",
-                                    ValueType.Simple.BOOL,
-                                    "Whether the member is running with the binary and configuration that are on disk."),
-                            new DeclaredOutput(
-                                    "hindrance",
-                                    ValueType.Simple.TEXT,
-                                    "Why the member must not be restarted with the files on disk; empty if a restart is safe or not needed."),
-                            new DeclaredOutput(
-                                    "pid", ValueType.Simple.INT, "The member's process ID."));
+    public static final ModuleSpec<MemberRestartArguments> SPEC = ModuleSpec.of(
+                    "etcd.start", MemberRestartArguments.class, """
+                    Ensures that the member is serving with the binary and configuration on disk. \
+                    Restarts it only if either has changed, and starts it if it is stopped. Right \
+                    before the stop, the guard checks that the cluster keeps its quorum and \
+                    transfers leadership. If the new process does not serve, the reason is read from \
+                    its journal. Services that require the member are stopped with it and started \
+                    again before the task ends.\
+                    """, """
+                    - name: Restart the member if it has changed
+                      etcd.start:
+                        deadline: 5m
+                    """)
+            .results(
+                    new DeclaredOutput("version", ValueType.Simple.TEXT, "The running version."),
+                    new DeclaredOutput(
+                            "fresh",
+                            ValueType.Simple.BOOL,
+                            "Whether the member is running with the binary and configuration that are on disk."),
+                    new DeclaredOutput(
+                            "hindrance",
+                            ValueType.Simple.TEXT,
+                            "Why the member must not be restarted with the files on disk; empty if a restart is safe"
+                                    + " or not needed."),
+                    new DeclaredOutput("pid", ValueType.Simple.INT, "The member's process ID."));
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -108,15 +103,12 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         return new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
 
-    RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call)
-            throws Failure, InterruptedException {
+    RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
         RestartNeed state = RestartNeed.of(member);
         boolean upToDate = state.isFresh() && !call.args().always();
-        return upToDate || state.blocker().isPresent()
-                ? state
-                : state.with(blocker(host, member, connections(call)));
+        return upToDate || state.blocker().isPresent() ? state : state.with(blocker(host, member, connections(call)));
     }
 
     /** Runs the checks that need to query the binary, the files or the other members. */
@@ -135,12 +127,11 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
         Optional<MinorVersion> minor = RestartBlockers.minor(member);
         if (found.isEmpty() && minor.isPresent()) {
-            found = RevocationListCheck.findings(host, member, minor.get()).stream().findFirst();
+            found = RevocationListCheck.findings(host, member, minor.get()).stream()
+                    .findFirst();
         }
         if (found.isEmpty() && minor.isPresent()) {
-            found =
-                    PeerUrlCheck.ofPendingConfig(
-                            host, member, member.config(minor.get()), connections);
+            found = PeerUrlCheck.ofPendingConfig(host, member, member.config(minor.get()), connections);
         }
         return found.isPresent()
                 ? found
@@ -153,8 +144,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
 
     /** Applies earlier acts to the files that the process was started with. */
     @Override
-    public RestartNeed predict(
-            RestartNeed observed, ModuleCall<MemberRestartArguments> call, List<Act> earlier) {
+    public RestartNeed predict(RestartNeed observed, ModuleCall<MemberRestartArguments> call, List<Act> earlier) {
         DiscoveredMember member = observed.member();
         String dropIns = "/etc/systemd/system/" + member.unit() + ".d/";
         boolean restarted = false;
@@ -177,27 +167,23 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             DiscoveredMember.Program etcd = member.programs().get("etcd");
             binaryChanged |= etcd != null && etcd.path().equals(subject);
             // Only etcd.options declares the text that it writes.
-            Optional<DiscoveredMember> stillKnown =
-                    withOptions.filter(known ->
-                            known.texts().stream().noneMatch(t -> t.path().equals(subject)));
-            withOptions =
-                    act.effects(OptionsModule.OptionsWritten.class)
-                            .map(OptionsModule.OptionsWritten::member)
-                            .filter(written -> written.unit().equals(member.unit()))
-                            .findFirst()
-                            .or(() -> stillKnown);
-            config |=
-                    subject.startsWith(dropIns)
-                            || member.texts().stream().anyMatch(t -> t.path().equals(subject));
+            Optional<DiscoveredMember> stillKnown = withOptions.filter(
+                    known -> known.texts().stream().noneMatch(t -> t.path().equals(subject)));
+            withOptions = act.effects(OptionsModule.OptionsWritten.class)
+                    .map(OptionsModule.OptionsWritten::member)
+                    .filter(written -> written.unit().equals(member.unit()))
+                    .findFirst()
+                    .or(() -> stillKnown);
+            config |= subject.startsWith(dropIns)
+                    || member.texts().stream().anyMatch(t -> t.path().equals(subject));
         }
         // Other planned files are checked once they are written; they may fix the existing
         // problems.
-        Optional<HostProblem> hindrance =
-                config
-                        ? withOptions
-                                .filter(_ -> RestartBlockers.ofConfig(member).isEmpty())
-                                .flatMap(RestartBlockers::ofConfig)
-                        : binaryChanged ? RestartBlockers.ofConfig(member) : observed.blocker();
+        Optional<HostProblem> hindrance = config
+                ? withOptions
+                        .filter(_ -> RestartBlockers.ofConfig(member).isEmpty())
+                        .flatMap(RestartBlockers::ofConfig)
+                : binaryChanged ? RestartBlockers.ofConfig(member) : observed.blocker();
         if (stopped) {
             return new RestartNeed(member.stopped(), false, false, hindrance);
         }
@@ -230,40 +216,26 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
         Disruption.Target target = member.supervisor().target(member);
-        Act act =
-                new Act(
-                                runs ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
-                                member.unit(),
-                                runs
-                                        ? "restart: " + reason(state) + dependents(member)
-                                        : "start: not running",
-                                Optional.empty(),
-                                runs,
-                                List.of(
-                                        member.supervisor()
-                                                .start(
-                                                        member,
-                                                        MemberTimeouts.of(
-                                                                member, call.args().deadline()))))
-                        .having(
-                                List.of(
-                                        new PlannedMemberStart(
-                                                member.supervisor(),
-                                                member.installed(),
-                                                MemberTimeouts.of(member, call.args().deadline())
-                                                        .start(),
-                                                member.process()
-                                                        .flatMap(
-                                                                DiscoveredMember.RunningMember
-                                                                        ::version),
-                                                member.process()
-                                                        .flatMap(
-                                                                RollbackCompatibilityCheck::reads)),
-                                        runs
-                                                ? new Disruption(
-                                                        target, Disruption.Extent.TEMPORARY)
-                                                : new ServiceStart(target),
-                                        new PlannedUnitState(member.unit(), true)));
+        Act act = new Act(
+                        runs ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
+                        member.unit(),
+                        runs ? "restart: " + reason(state) + dependents(member) : "start: not running",
+                        Optional.empty(),
+                        runs,
+                        List.of(member.supervisor()
+                                .start(
+                                        member,
+                                        MemberTimeouts.of(member, call.args().deadline()))))
+                .having(List.of(
+                        new PlannedMemberStart(
+                                member.supervisor(),
+                                member.installed(),
+                                MemberTimeouts.of(member, call.args().deadline())
+                                        .start(),
+                                member.process().flatMap(DiscoveredMember.RunningMember::version),
+                                member.process().flatMap(RollbackCompatibilityCheck::reads)),
+                        runs ? new Disruption(target, Disruption.Extent.TEMPORARY) : new ServiceStart(target),
+                        new PlannedUnitState(member.unit(), true)));
         return new Change.Some<>(
                 List.of(act),
                 new RestartNeed(member, false, false, Optional.empty()),
@@ -271,7 +243,8 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     static String dependents(DiscoveredMember member) {
-        return DependentUnits.describe(member.property(DiscoveredMember.DEPENDENTS).lines().toList());
+        return DependentUnits.describe(
+                member.property(DiscoveredMember.DEPENDENTS).lines().toList());
     }
 
     private static String reason(RestartNeed state) {
@@ -303,14 +276,13 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     /** Starts a member that has no clients yet, as a step of another module. */
-    public void start(HostAccess host, ModuleCall<MemberRestartArguments> call)
-            throws Failure, InterruptedException {
+    public void start(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
         switch (diff(inspect(host, call), call)) {
             case Change.None<RestartNeed>() -> {}
             case Change.Blocked<RestartNeed>(String why, String help, var _) ->
-                    throw Failure.of(Failure.Kind.REFUSED, "the member was not started")
-                            .why(why)
-                            .help(help);
+                throw Failure.of(Failure.Kind.REFUSED, "the member was not started")
+                        .why(why)
+                        .help(help);
             case Change.Some<RestartNeed>(var acts, var _, var _) -> {
                 for (Act act : acts) {
                     var _ = act(host, call, act);
@@ -321,19 +293,14 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
 
     /** Waits until the member is serving after a reboot, and checks that it raised no alarm. */
     static void awaitService(
-            HostAccess host,
-            ModuleCall<MemberRestartArguments> call,
-            Act act,
-            Predicate<MemberAlarm> known)
+            HostAccess host, ModuleCall<MemberRestartArguments> call, Act act, Predicate<MemberAlarm> known)
             throws Failure, InterruptedException {
         CrashLoopWatch crashes = new CrashLoopWatch(call.args().access().unit());
         awaitServing(
                 host,
                 act,
                 call.args(),
-                PlannedMemberStart.of(act).supervisor() instanceof SystemdUnit
-                        ? () -> crashes.check(host)
-                        : () -> {});
+                PlannedMemberStart.of(act).supervisor() instanceof SystemdUnit ? () -> crashes.check(host) : () -> {});
         requireNoNewAlarm(host, call, known);
     }
 
@@ -344,8 +311,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     /** Returns the installed version, which the members restarted earlier are already running. */
-    private Optional<VersionNumber> installed(
-            HostAccess host, ModuleCall<MemberRestartArguments> call)
+    private Optional<VersionNumber> installed(HostAccess host, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
         String unit = call.args().access().unit();
         return discovery.on(host, unit).installed();
@@ -374,12 +340,9 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         } catch (Failure refused) {
             // Look for an alarm below. Without one, this may be a learner, which rejects writes.
         }
-        List<ClusterProblem> newAlarms =
-                ClusterHealthCheck.alarms(ClusterQuery.at(host, connections), known.negate());
+        List<ClusterProblem> newAlarms = ClusterHealthCheck.alarms(ClusterQuery.at(host, connections), known.negate());
         if (!newAlarms.isEmpty()) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "an alarm was raised after " + host.name() + " was restarted")
+            throw Failure.of(Failure.Kind.FAILED, "an alarm was raised after " + host.name() + " was restarted")
                     .why(ClusterProblem.seen(newAlarms))
                     .help(ClusterProblem.help(newAlarms));
         }
@@ -390,8 +353,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
      * after joining the cluster, and may still exit because it cannot serve clients. The read also
      * proves that the member has caught up, which the guard of the next restart requires.
      */
-    private static void awaitServing(
-            HostAccess host, Act act, MemberRestartArguments args, Watch watch)
+    private static void awaitServing(HostAccess host, Act act, MemberRestartArguments args, Watch watch)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(PlannedMemberStart.of(act).time());
         while (true) {
@@ -415,8 +377,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
     }
 
-    private static void run(HostAccess host, Act act, Step step)
-            throws Failure, InterruptedException {
+    private static void run(HostAccess host, Act act, Step step) throws Failure, InterruptedException {
         if (step instanceof Step.Run(var script)) {
             ScriptResult reply = host.run(script);
             if (!reply.ok()) {
@@ -429,10 +390,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     @Override
-    public Undo undo(
-            RestartNeed before,
-            ModuleCall<MemberRestartArguments> call,
-            Change.Some<RestartNeed> change) {
+    public Undo undo(RestartNeed before, ModuleCall<MemberRestartArguments> call, Change.Some<RestartNeed> change) {
         return before.member()
                 .supervisor()
                 .undoStart(
@@ -451,21 +409,19 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
         fields.put(
                 "version",
-                new Value.Text(
-                        state.member()
-                                .process()
-                                .flatMap(DiscoveredMember.RunningMember::version)
-                                .map(VersionNumber::written)
-                                .orElse("")));
+                new Value.Text(state.member()
+                        .process()
+                        .flatMap(DiscoveredMember.RunningMember::version)
+                        .map(VersionNumber::written)
+                        .orElse("")));
         fields.put("fresh", new Value.Bool(state.isFresh()));
         fields.put("hindrance", new Value.Text(blocker(state)));
         fields.put(
                 "pid",
-                new Value.Int(
-                        state.member()
-                                .process()
-                                .map(DiscoveredMember.RunningMember::pid)
-                                .orElse(0L)));
+                new Value.Int(state.member()
+                        .process()
+                        .map(DiscoveredMember.RunningMember::pid)
+                        .orElse(0L)));
         return new Value.MapValue(fields);
     }
 
@@ -502,11 +458,10 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
         return scripts.isEmpty() || !state.isFresh()
                 ? Optional.empty()
-                : note(
-                        "etcd is started by "
-                                + scripts.getFirst()
-                                + ", and changes to what the script reads may go unnoticed:"
-                                + " after such a change restart with -e etcd_restart_all=true");
+                : note("etcd is started by "
+                        + scripts.getFirst()
+                        + ", and changes to what the script reads may go unnoticed:"
+                        + " after such a change restart with -e etcd_restart_all=true");
     }
 
     private static Optional<Message> note(String text) {
@@ -524,8 +479,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         Optional<GuardVerdict> refusal =
-                RollbackCompatibilityCheck.refusal(
-                        host, connections(call), PlannedMemberStart.of(act));
+                RollbackCompatibilityCheck.refusal(host, connections(call), PlannedMemberStart.of(act));
         return refusal.isPresent() ? refusal.get() : QuorumGuard.rollbackVerdict(host, connections(call));
     }
 

@@ -11,10 +11,10 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.stop}; the service guard connects with {@code access}. */
 public record MemberStopArguments(
-        @Doc(
-                        "How long the member may take to stop, and to serve again in a rollback. Default: as for `etcd.start`.")
-                @DefaultFromVariable("etcd_start_deadline")
-                @ExampleValue("15m")
-                Optional<Duration> deadline,
+        @Doc("How long the member may take to stop, and to serve again in a rollback. Default: as for `etcd.start`.")
+        @DefaultFromVariable("etcd_start_deadline")
+        @ExampleValue("15m")
+        Optional<Duration> deadline,
+
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {}

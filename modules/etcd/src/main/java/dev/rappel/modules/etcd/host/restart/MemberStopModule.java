@@ -48,28 +48,20 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     /** The process that an act stops, which its rollback would start again. */
     private record StoppedProcess(DiscoveredMember.RunningMember process) implements Effect {}
 
-    public static final ModuleSpec<MemberStopArguments> SPEC =
-            ModuleSpec.of(
-                            "etcd.stop",
-                            MemberStopArguments.class,
-                            """
-                            Stops the member. Right before, the guard checks that the cluster keeps its \
-                            quorum and transfers leadership. The interruption lasts until `etcd.start` or \
-                            `systemd` starts the member, and with it the services that require it. A \
-                            rollback starts the previous binary, unless that can no longer read the data. \
-                            Static pods are not supported.\
-                            """,
-                            """
-                            - name: Stop the member
-                              etcd.stop:
-                                deadline: 5m
-                              become: true
-                            """)
-                    .results(
-                            new DeclaredOutput(
-                                    "unit",
-                                    ValueType.Simple.TEXT,
-                                    "The full name of the member's unit."));
+    public static final ModuleSpec<MemberStopArguments> SPEC = ModuleSpec.of(
+                    "etcd.stop", MemberStopArguments.class, """
+                    Stops the member. Right before, the guard checks that the cluster keeps its \
+                    quorum and transfers leadership. The interruption lasts until `etcd.start` or \
+                    `systemd` starts the member, and with it the services that require it. A \
+                    rollback starts the previous binary, unless that can no longer read the data. \
+                    Static pods are not supported.\
+                    """, """
+                    - name: Stop the member
+                      etcd.stop:
+                        deadline: 5m
+                      become: true
+                    """)
+            .results(new DeclaredOutput("unit", ValueType.Simple.TEXT, "The full name of the member's unit."));
 
     private final MemberDiscovery discovery;
 
@@ -85,14 +77,12 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     @Override
     public ObservationMethod<State> observe(ModuleCall<MemberStopArguments> call) {
         String unit = call.args().access().unit();
-        return new ObservationMethod.Scripted<>(
-                discovery.ask(unit), reply -> state(discovery.answer(unit, reply)));
+        return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> state(discovery.answer(unit, reply)));
     }
 
     static State state(DiscoveredMember member) {
         return new State(
-                member,
-                member.isStarting() || !member.property("ActiveState").matches("inactive|failed"));
+                member, member.isStarting() || !member.property("ActiveState").matches("inactive|failed"));
     }
 
     @Override
@@ -113,7 +103,8 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
         if (stop.isEmpty()) {
             return new Change.Blocked<>(
                     "the member is a static pod, which the kubelet would start again at once",
-                    "remove this task: `etcd.binary` and `etcd.config` prepare a new manifest, and `etcd.start` restarts the pod with it");
+                    "remove this task: `etcd.binary` and `etcd.config` prepare a new manifest, and `etcd.start`"
+                            + " restarts the pod with it");
         }
         if (!state.running()) {
             return new Change.None<>();
@@ -122,27 +113,19 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
             OtherEtcdInstances other = member.elsewhere();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
-        Act act =
-                Act.quiet(
-                                Act.Kind.INTERRUPT,
-                                member.unit(),
-                                "stop" + MemberRestartModule.dependents(member),
-                                stop.get())
-                        // The script's parameters describe the process, which may not run yet in
-                        // the plan.
-                        .detailing(Map.of("action", "stop"))
-                        .declaring(
-                                List.of(
-                                        new Disruption(
-                                                member.supervisor().target(member),
-                                                Disruption.Extent.LASTING),
-                                        new PlannedUnitState(member.unit(), false)))
-                        .declaring(member.process().map(StoppedProcess::new).stream().toList());
+        Act act = Act.quiet(
+                        Act.Kind.INTERRUPT, member.unit(), "stop" + MemberRestartModule.dependents(member), stop.get())
+                // The script's parameters describe the process, which may not run yet in
+                // the plan.
+                .detailing(Map.of("action", "stop"))
+                .declaring(List.of(
+                        new Disruption(member.supervisor().target(member), Disruption.Extent.LASTING),
+                        new PlannedUnitState(member.unit(), false)))
+                .declaring(member.process().map(StoppedProcess::new).stream().toList());
         return new Change.Some<>(List.of(act), new State(member.stopped(), false), Set.of());
     }
 
-    private static MemberTimeouts timeouts(
-            DiscoveredMember member, ModuleCall<MemberStopArguments> call) {
+    private static MemberTimeouts timeouts(DiscoveredMember member, ModuleCall<MemberStopArguments> call) {
         return MemberTimeouts.of(member, call.args().deadline());
     }
 
@@ -163,8 +146,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
 
     /** Stops whatever a later task started, then starts the member from the restored files. */
     @Override
-    public Undo undo(
-            State before, ModuleCall<MemberStopArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<MemberStopArguments> call, Change.Some<State> change) {
         DiscoveredMember member = before.member();
         return member.supervisor().undoStart(member, timeouts(member, call));
     }
@@ -181,13 +163,12 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
         Optional<DiscoveredMember.RunningMember> previous =
                 act.effects(StoppedProcess.class).map(StoppedProcess::process).findFirst();
         DiscoveredMember member = discovery.on(host, call.args().access().unit());
-        PlannedMemberStart replacement =
-                new PlannedMemberStart(
-                        member.supervisor(),
-                        member.installed(),
-                        timeouts(member, call).start(),
-                        previous.flatMap(DiscoveredMember.RunningMember::version),
-                        previous.flatMap(RollbackCompatibilityCheck::reads));
+        PlannedMemberStart replacement = new PlannedMemberStart(
+                member.supervisor(),
+                member.installed(),
+                timeouts(member, call).start(),
+                previous.flatMap(DiscoveredMember.RunningMember::version),
+                previous.flatMap(RollbackCompatibilityCheck::reads));
         return RollbackCompatibilityCheck.refusal(
                         host, MemberAccessByHost.of(call, MemberStopArguments::access), replacement)
                 .orElseGet(() -> new GuardVerdict.Allowed(ModuleCall.nothing()));

@@ -30,23 +30,17 @@ public final class OutageRestart {
         return member.supervisor().refusal(member).or(() -> RestartBlockers.blocker(member));
     }
 
-    public static Act act(
-            DiscoveredMember member, Optional<Duration> deadline, String description) {
+    public static Act act(DiscoveredMember member, Optional<Duration> deadline, String description) {
         return new Act(
                         Act.Kind.INTERRUPT,
                         member.unit(),
                         description,
                         Optional.empty(),
                         true,
-                        List.of(
-                                member.supervisor()
-                                        .start(member, MemberTimeouts.of(member, deadline))))
-                .having(
-                        List.of(
-                                new Disruption(
-                                        member.supervisor().target(member),
-                                        Disruption.Extent.OUTAGE),
-                                new PlannedUnitState(member.unit(), true)));
+                        List.of(member.supervisor().start(member, MemberTimeouts.of(member, deadline))))
+                .having(List.of(
+                        new Disruption(member.supervisor().target(member), Disruption.Extent.OUTAGE),
+                        new PlannedUnitState(member.unit(), true)));
     }
 
     /** Performs {@link #act}; a failure carries the member's log. */

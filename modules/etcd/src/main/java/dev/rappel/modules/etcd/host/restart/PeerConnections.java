@@ -58,11 +58,7 @@ public final class PeerConnections {
     /** Whether a probe failed when the links were selected. */
     private final boolean sawFailure;
 
-    private PeerConnections(
-            MemberAccessByHost connections,
-            ClusterState state,
-            List<Link> links,
-            boolean sawFailure) {
+    private PeerConnections(MemberAccessByHost connections, ClusterState state, List<Link> links, boolean sawFailure) {
         this.sawFailure = sawFailure;
         this.connections = connections;
         this.state = state;
@@ -73,24 +69,21 @@ public final class PeerConnections {
      * Returns all connections between the host's member and its healthy peers. A new member needs
      * all of them.
      */
-    public static PeerConnections all(
-            HostAccess host, MemberAccessByHost connections, ClusterState state) {
+    public static PeerConnections all(HostAccess host, MemberAccessByHost connections, ClusterState state) {
         List<Link> links = new ArrayList<>();
-        state.on(host.name())
-                .map(self -> self.status().id())
-                .ifPresent(self -> {
-                    for (ListedMember peer : state.listed()) {
-                        if (peer.id() != self && isHealthy(state, peer.id())) {
-                            links.add(new Link(self, peer.id()));
-                            if (hostOf(host, state, peer.id()).isPresent()) {
-                                links.add(new Link(peer.id(), self));
-                            }
-                        }
+        state.on(host.name()).map(self -> self.status().id()).ifPresent(self -> {
+            for (ListedMember peer : state.listed()) {
+                if (peer.id() != self && isHealthy(state, peer.id())) {
+                    links.add(new Link(self, peer.id()));
+                    if (hostOf(host, state, peer.id()).isPresent()) {
+                        links.add(new Link(peer.id(), self));
                     }
-                    if (!links.isEmpty() && links.stream().noneMatch(link -> link.to() == self)) {
-                        links.add(new Link(self, self));
-                    }
-                });
+                }
+            }
+            if (!links.isEmpty() && links.stream().noneMatch(link -> link.to() == self)) {
+                links.add(new Link(self, self));
+            }
+        });
         return new PeerConnections(connections, state, links, false);
     }
 
@@ -98,8 +91,7 @@ public final class PeerConnections {
      * Returns the subset of {@link #all} that works now. Call it before a change, and {@link
      * #verify} after.
      */
-    public static PeerConnections working(
-            HostAccess host, MemberAccessByHost connections, ClusterState state)
+    public static PeerConnections working(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
         PeerConnections all = all(host, connections, state);
         List<Outcome> outcomes = all.probe(host, all.links);
@@ -118,27 +110,23 @@ public final class PeerConnections {
      * certificate was replaced after it started. The established ones still work, and a restart
      * would close them.
      */
-    public static PeerConnections beforeRestart(
-            HostAccess host, MemberAccessByHost connections, ClusterState state)
+    public static PeerConnections beforeRestart(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
         PeerConnections all = all(host, connections, state);
         List<Outcome> outcomes = all.probe(host, all.links);
-        Optional<Long> self = state.on(host.name()).map(report -> report.status().id());
+        Optional<Long> self =
+                state.on(host.name()).map(report -> report.status().id());
         Predicate<Outcome> ownCertificate =
-                outcome ->
-                        outcome.link().from() != outcome.link().to()
-                                && outcome.refusedMember().equals(self);
-        boolean replaced =
-                outcomes.stream().anyMatch(ownCertificate)
-                        && PeerTlsFiles.isCertificateNewerThanProcess(
-                                host, connections.of(host).unit());
+                outcome -> outcome.link().from() != outcome.link().to()
+                        && outcome.refusedMember().equals(self);
+        boolean replaced = outcomes.stream().anyMatch(ownCertificate)
+                && PeerTlsFiles.isCertificateNewerThanProcess(
+                        host, connections.of(host).unit());
         return new PeerConnections(
                 connections,
                 state,
                 outcomes.stream()
-                        .filter(outcome ->
-                                outcome.problem().isEmpty()
-                                        || (replaced && ownCertificate.test(outcome)))
+                        .filter(outcome -> outcome.problem().isEmpty() || (replaced && ownCertificate.test(outcome)))
                         .map(Outcome::link)
                         .toList(),
                 !broken(outcomes).isEmpty());
@@ -146,21 +134,20 @@ public final class PeerConnections {
 
     /** The {@linkplain PeerIsolation isolated} voters of a cluster, one problem each. */
     public static List<ClusterProblem> isolatedVoters(
-            HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws Failure, InterruptedException {
+            HostAccess host, MemberAccessByHost connections, ClusterState state) throws Failure, InterruptedException {
         List<HostAccess> voters = state.voters(host.partitionHosts());
         return voters.isEmpty()
                 ? List.of()
-                : List.copyOf(
-                        working(voters.getFirst(), connections, state).isolated(host).values());
+                : List.copyOf(working(voters.getFirst(), connections, state)
+                        .isolated(host)
+                        .values());
     }
 
     /**
      * The isolated voters among the peers of the host's member. Empty if that member is isolated
      * itself: its restart may be the repair, and two isolated members must not block each other.
      */
-    public List<ClusterProblem> isolatedPeers(HostAccess host)
-            throws Failure, InterruptedException {
+    public List<ClusterProblem> isolatedPeers(HostAccess host) throws Failure, InterruptedException {
         Map<Long, ClusterProblem> isolated = isolated(host);
         return state.on(host.name())
                         .filter(self -> isolated.containsKey(self.status().id()))
@@ -173,23 +160,21 @@ public final class PeerConnections {
      * An isolated member has a broken link to every peer, so no more probes are needed if none
      * failed.
      */
-    private Map<Long, ClusterProblem> isolated(HostAccess host)
-            throws Failure, InterruptedException {
+    private Map<Long, ClusterProblem> isolated(HostAccess host) throws Failure, InterruptedException {
         if (!sawFailure) {
             return Map.of();
         }
-        List<Long> healthy =
-                state.listed().stream()
-                        .map(ListedMember::id)
-                        .filter(id -> isHealthy(state, id))
-                        .toList();
-        List<Long> callers =
-                healthy.stream().filter(id -> hostOf(host, state, id).isPresent()).toList();
-        List<Link> mesh =
-                callers.stream()
-                        .flatMap(from -> healthy.stream().map(to -> new Link(from, to)))
-                        .filter(link -> link.from() != link.to() || callers.size() == 1)
-                        .toList();
+        List<Long> healthy = state.listed().stream()
+                .map(ListedMember::id)
+                .filter(id -> isHealthy(state, id))
+                .toList();
+        List<Long> callers = healthy.stream()
+                .filter(id -> hostOf(host, state, id).isPresent())
+                .toList();
+        List<Link> mesh = callers.stream()
+                .flatMap(from -> healthy.stream().map(to -> new Link(from, to)))
+                .filter(link -> link.from() != link.to() || callers.size() == 1)
+                .toList();
         List<Outcome> outcomes = probe(host, mesh);
         Map<Long, ClusterProblem> isolated = new LinkedHashMap<>();
         for (ListedMember voter : state.voters()) {
@@ -200,20 +185,16 @@ public final class PeerConnections {
                         voter.id(),
                         new ClusterProblem(
                                 name,
-                                "it is serving, but new peer connections fail ("
-                                        + describe(evidence)
-                                        + ")",
-                                "fix it first, with -l "
-                                        + name
-                                        + " if it needs a restart: "
-                                        + help(host)));
+                                "it is serving, but new peer connections fail (" + describe(evidence) + ")",
+                                "fix it first, with -l " + name + " if it needs a restart: " + help(host)));
             }
         }
         return isolated;
     }
 
     private String help(HostAccess host) {
-        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the member that refuses logs the reason: journalctl -u "
+        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the member that refuses"
+                + " logs the reason: journalctl -u "
                 + connections.of(host).unit()
                 + " | grep 'rejected connection'";
     }
@@ -227,21 +208,19 @@ public final class PeerConnections {
         verify(host, timeout, () -> ClusterSurvey.of(host, connections));
     }
 
-    void verify(HostAccess host, Duration timeout, Survey survey)
-            throws Failure, InterruptedException {
+    void verify(HostAccess host, Duration timeout, Survey survey) throws Failure, InterruptedException {
         Countdown time = new Countdown(timeout);
         List<Outcome> broken = broken(probe(host, links));
         while (!broken.isEmpty()) {
             host.reportProgress("waiting " + time + " for peer connections: " + describe(broken));
             host.pause(RETRY_INTERVAL);
-            List<Outcome> again = broken(probe(host, broken.stream().map(Outcome::link).toList()));
+            List<Outcome> again =
+                    broken(probe(host, broken.stream().map(Outcome::link).toList()));
             broken = again.isEmpty() ? again : withHealthyPeers(host, survey.now(), again);
             if (!broken.isEmpty() && time.isOver()) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
-                                "etcd on "
-                                        + host.name()
-                                        + " and its peers cannot open new connections")
+                                "etcd on " + host.name() + " and its peers cannot open new connections")
                         .why(describe(broken))
                         .help(help(host));
             }
@@ -249,56 +228,50 @@ public final class PeerConnections {
     }
 
     /** Drops the connections whose peer has failed, or whose URL was updated, since they worked. */
-    private List<Outcome> withHealthyPeers(
-            HostAccess host, ClusterState now, List<Outcome> broken) {
+    private List<Outcome> withHealthyPeers(HostAccess host, ClusterState now, List<Outcome> broken) {
         long self = state.on(host.name()).orElseThrow().status().id();
         return broken.stream()
-                .filter(outcome ->
-                        Stream.of(outcome.link().from(), outcome.link().to())
-                                .allMatch(id -> id == self || isHealthy(now, id)))
-                .filter(outcome ->
-                        peerUrls(now, outcome.link().to())
-                                .equals(peerUrls(state, outcome.link().to())))
+                .filter(outcome -> Stream.of(
+                                outcome.link().from(), outcome.link().to())
+                        .allMatch(id -> id == self || isHealthy(now, id)))
+                .filter(outcome -> peerUrls(now, outcome.link().to())
+                        .equals(peerUrls(state, outcome.link().to())))
                 .toList();
     }
 
     /** Links that cannot be probed are left out. */
-    private List<Outcome> probe(HostAccess host, List<Link> wanted)
-            throws Failure, InterruptedException {
+    private List<Outcome> probe(HostAccess host, List<Link> wanted) throws Failure, InterruptedException {
         List<Long> callers = wanted.stream().map(Link::from).distinct().toList();
-        return Parallel.all(
-                        callers,
-                        id -> {
-                            HostAccess caller = hostOf(host, state, id).orElseThrow();
-                            try {
-                                return probeFrom(
-                                        caller,
-                                        wanted.stream().filter(link -> link.from() == id).toList());
-                            } catch (Failure failure) {
-                                if (failure.kind() == Failure.Kind.UNREACHABLE
-                                        && caller.name().equals(host.name())) {
-                                    throw failure;
-                                }
-                                return List.<Outcome>of();
-                            }
-                        })
+        return Parallel.all(callers, id -> {
+                    HostAccess caller = hostOf(host, state, id).orElseThrow();
+                    try {
+                        return probeFrom(
+                                caller,
+                                wanted.stream()
+                                        .filter(link -> link.from() == id)
+                                        .toList());
+                    } catch (Failure failure) {
+                        if (failure.kind() == Failure.Kind.UNREACHABLE
+                                && caller.name().equals(host.name())) {
+                            throw failure;
+                        }
+                        return List.<Outcome>of();
+                    }
+                })
                 .stream()
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private List<Outcome> probeFrom(HostAccess caller, List<Link> outgoing)
-            throws Failure, InterruptedException {
-        boolean usesTls =
-                outgoing.stream()
-                        .flatMap(link -> peerUrls(state, link.to()).stream())
-                        .anyMatch(url -> url.startsWith("https:"));
+    private List<Outcome> probeFrom(HostAccess caller, List<Link> outgoing) throws Failure, InterruptedException {
+        boolean usesTls = outgoing.stream()
+                .flatMap(link -> peerUrls(state, link.to()).stream())
+                .anyMatch(url -> url.startsWith("https:"));
         Optional<PeerTlsFiles> files =
                 usesTls ? PeerTlsFiles.of(caller, connections.of(caller).unit()) : Optional.empty();
-        TlsSettings tls =
-                files.isPresent()
-                        ? load(caller, files.get())
-                        : TlsSettings.of(List.of(), List.of(), Optional.empty(), false);
+        TlsSettings tls = files.isPresent()
+                ? load(caller, files.get())
+                : TlsSettings.of(List.of(), List.of(), Optional.empty(), false);
         return Parallel.all(outgoing, link -> probeLink(caller, link, tls)).stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -318,11 +291,7 @@ public final class PeerConnections {
                 }
                 case PeerProbe.Refused(PeerHandshake.Refusal refusal) -> {
                     problem = Optional.of(refusal.why());
-                    refused =
-                            Optional.of(
-                                    refusal.who() == PeerHandshake.Refused.THIS_ONE
-                                            ? link.from()
-                                            : link.to());
+                    refused = Optional.of(refusal.who() == PeerHandshake.Refused.THIS_ONE ? link.from() : link.to());
                 }
                 case PeerProbe.NoAnswer(String why) -> problem = Optional.of(why);
             }
@@ -330,8 +299,7 @@ public final class PeerConnections {
         return Optional.of(new Outcome(link, problem, refused));
     }
 
-    private static TlsSettings load(HostAccess host, PeerTlsFiles files)
-            throws Failure, InterruptedException {
+    private static TlsSettings load(HostAccess host, PeerTlsFiles files) throws Failure, InterruptedException {
         return new PeerHandshake(
                         read(host, files.certificate()).certificates(),
                         read(host, files.key()).privateKey(),
@@ -341,28 +309,27 @@ public final class PeerConnections {
                 .tlsSettings();
     }
 
-    private static PemReader read(HostAccess host, String path)
-            throws Failure, InterruptedException {
+    private static PemReader read(HostAccess host, String path) throws Failure, InterruptedException {
         return new PemReader(path, host.read(path, MAX_FILE_BYTES).orElseGet(() -> new byte[0]));
     }
 
     private static List<Outcome> broken(List<Outcome> outcomes) {
-        return outcomes.stream().filter(outcome -> outcome.problem().isPresent()).toList();
+        return outcomes.stream()
+                .filter(outcome -> outcome.problem().isPresent())
+                .toList();
     }
 
     /** Names each cause once, with the connections that it affects. */
     private String describe(List<Outcome> broken) {
         return broken.stream()
-                .collect(
-                        Collectors.groupingBy(
-                                outcome -> outcome.problem().orElseThrow(),
-                                LinkedHashMap::new,
-                                Collectors.mapping(
-                                        outcome ->
-                                                state.name(outcome.link().from())
-                                                        + " → "
-                                                        + state.name(outcome.link().to()),
-                                        Collectors.joining(", "))))
+                .collect(Collectors.groupingBy(
+                        outcome -> outcome.problem().orElseThrow(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(
+                                outcome -> state.name(outcome.link().from())
+                                        + " → "
+                                        + state.name(outcome.link().to()),
+                                Collectors.joining(", "))))
                 .entrySet()
                 .stream()
                 .map(cause -> cause.getValue() + ": " + cause.getKey())
@@ -382,9 +349,8 @@ public final class PeerConnections {
 
     private static Optional<HostAccess> hostOf(HostAccess host, ClusterState state, long id) {
         return state.byId(id)
-                .flatMap(report ->
-                        Stream.concat(Stream.of(host), host.partitionHosts().stream())
-                                .filter(candidate -> candidate.name().equals(report.host()))
-                                .findFirst());
+                .flatMap(report -> Stream.concat(Stream.of(host), host.partitionHosts().stream())
+                        .filter(candidate -> candidate.name().equals(report.host()))
+                        .findFirst());
     }
 }

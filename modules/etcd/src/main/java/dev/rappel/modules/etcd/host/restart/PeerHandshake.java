@@ -27,15 +27,13 @@ import javax.net.ssl.SSLException;
  * @param key the private key of the first certificate
  * @param trusted the CAs that verify the peer; empty to skip verification
  */
-public record PeerHandshake(
-        List<X509Certificate> chain, PrivateKey key, List<X509Certificate> trusted) {
+public record PeerHandshake(List<X509Certificate> chain, PrivateKey key, List<X509Certificate> trusted) {
 
     private static final String UNKNOWN_AUTHORITY = "unknown authority";
 
     /** Matches Java's message for a TLS alert received from the peer (RFC 8446, section 6). */
     private static final Pattern ALERT =
-            Pattern.compile(
-                    "(?i)received fatal alert: (\\w*(?:certificate|unknown_ca|access)\\w*)");
+            Pattern.compile("(?i)received fatal alert: (\\w*(?:certificate|unknown_ca|access)\\w*)");
 
     /** The side whose certificate is rejected. */
     public enum Refused {
@@ -77,8 +75,7 @@ public record PeerHandshake(
     /**
      * Returns why either side refuses the other; empty if they connect, or if there is no answer.
      */
-    public Optional<Refusal> with(HostAccess host, ListedMember other)
-            throws Failure, InterruptedException {
+    public Optional<Refusal> with(HostAccess host, ListedMember other) throws Failure, InterruptedException {
         TlsSettings tls = tlsSettings();
         for (String written : other.peerUrls()) {
             Endpoint.Url url = Endpoint.Url.parse(written);
@@ -108,18 +105,14 @@ public record PeerHandshake(
     static Optional<Refusal> refusalIn(SSLException error) {
         Matcher alert = ALERT.matcher(String.valueOf(error.getMessage()));
         if (!alert.find()) {
-            return ofCertificate(error)
-                    .map(why -> new Refusal(Refused.THE_OTHER, why, Cause.CERTIFICATE));
+            return ofCertificate(error).map(why -> new Refusal(Refused.THE_OTHER, why, Cause.CERTIFICATE));
         }
         String name = alert.group(1).toLowerCase(Locale.ROOT);
         // Java presents no certificate to a server that names only other CAs.
-        return Optional.of(
-                new Refusal(
-                        Refused.THIS_ONE,
-                        name.equals("certificate_required")
-                                ? UNKNOWN_AUTHORITY
-                                : name.replace('_', ' '),
-                        name.equals("certificate_expired") ? Cause.EXPIRED : Cause.CERTIFICATE));
+        return Optional.of(new Refusal(
+                Refused.THIS_ONE,
+                name.equals("certificate_required") ? UNKNOWN_AUTHORITY : name.replace('_', ' '),
+                name.equals("certificate_expired") ? Cause.EXPIRED : Cause.CERTIFICATE));
     }
 
     /** Returns why the peer's certificate failed validation; empty for any other error. */
@@ -130,8 +123,7 @@ public record PeerHandshake(
                 return Optional.of("certificate expired");
             } else if (t instanceof CertPathBuilderException) {
                 return Optional.of(UNKNOWN_AUTHORITY);
-            } else if (t instanceof CertificateException
-                    || t instanceof CertPathValidatorException) {
+            } else if (t instanceof CertificateException || t instanceof CertPathValidatorException) {
                 found = Optional.of(String.valueOf(t.getMessage()));
             }
         }

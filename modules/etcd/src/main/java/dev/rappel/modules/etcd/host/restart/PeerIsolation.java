@@ -24,26 +24,18 @@ final class PeerIsolation {
     }
 
     private static List<Outcome> evidence(
-            long member,
-            List<Outcome> outcomes,
-            ToLongFunction<Link> ownEnd,
-            ToLongFunction<Link> otherEnd) {
-        List<Outcome> own =
-                outcomes.stream()
-                        .filter(outcome -> ownEnd.applyAsLong(outcome.link()) == member)
-                        .toList();
-        Set<Long> provenPeers =
-                outcomes.stream()
-                        .filter(outcome -> outcome.problem().isEmpty())
-                        .map(Outcome::link)
-                        .filter(link -> link.from() != link.to())
-                        .map(otherEnd::applyAsLong)
-                        .collect(Collectors.toSet());
-        boolean isolated =
-                own.stream().allMatch(outcome -> outcome.problem().isPresent())
-                        && own.stream()
-                                .anyMatch(outcome ->
-                                        provenPeers.contains(otherEnd.applyAsLong(outcome.link())));
+            long member, List<Outcome> outcomes, ToLongFunction<Link> ownEnd, ToLongFunction<Link> otherEnd) {
+        List<Outcome> own = outcomes.stream()
+                .filter(outcome -> ownEnd.applyAsLong(outcome.link()) == member)
+                .toList();
+        Set<Long> provenPeers = outcomes.stream()
+                .filter(outcome -> outcome.problem().isEmpty())
+                .map(Outcome::link)
+                .filter(link -> link.from() != link.to())
+                .map(otherEnd::applyAsLong)
+                .collect(Collectors.toSet());
+        boolean isolated = own.stream().allMatch(outcome -> outcome.problem().isPresent())
+                && own.stream().anyMatch(outcome -> provenPeers.contains(otherEnd.applyAsLong(outcome.link())));
         return isolated ? own : List.of();
     }
 }

@@ -22,11 +22,11 @@ final class PeerProbe {
      * etcd checks the caller's address and the CRL after the handshake, and sends no alert
      * (client/pkg/transport/listener_tls.go).
      */
-    private static final PeerHandshake.Refusal CLOSED =
-            new PeerHandshake.Refusal(
-                    PeerHandshake.Refused.THIS_ONE,
-                    "connection closed after the TLS handshake: the certificate does not name the address that the host calls from, or peer-crl-file revokes it or cannot be parsed",
-                    PeerHandshake.Cause.CLOSED);
+    private static final PeerHandshake.Refusal CLOSED = new PeerHandshake.Refusal(
+            PeerHandshake.Refused.THIS_ONE,
+            "connection closed after the TLS handshake: the certificate does not name the address that the host calls"
+                    + " from, or peer-crl-file revokes it or cannot be parsed",
+            PeerHandshake.Cause.CLOSED);
 
     sealed interface Result {}
 
@@ -46,8 +46,7 @@ final class PeerProbe {
      *
      * @throws Failure of kind UNREACHABLE if the SSH connection is lost
      */
-    static Result run(HostAccess from, Endpoint.Url url, TlsSettings tls)
-            throws Failure, InterruptedException {
+    static Result run(HostAccess from, Endpoint.Url url, TlsSettings tls) throws Failure, InterruptedException {
         ByteChannel raw;
         try {
             raw = from.connect(url.host(), url.port(), TIMEOUT);
@@ -58,21 +57,13 @@ final class PeerProbe {
             if (failure.is(PortReason.FORWARDING_FORBIDDEN)) {
                 return new Forbidden();
             }
-            return new NoAnswer(
-                    failure.is(PortReason.CONNECTION_REFUSED)
-                            ? "connection refused"
-                            : failure.why());
+            return new NoAnswer(failure.is(PortReason.CONNECTION_REFUSED) ? "connection refused" : failure.why());
         }
         AtomicBoolean timedOut = new AtomicBoolean();
         Thread watchdog = Thread.ofVirtual().start(() -> closeAfterTimeout(raw, timedOut));
         try {
-            Result result =
-                    url.tls()
-                            ? overTls(raw, url, tls)
-                            : request(raw, url, new NoAnswer("connection closed"));
-            return timedOut.get()
-                    ? new NoAnswer("no answer within " + DurationText.print(TIMEOUT))
-                    : result;
+            Result result = url.tls() ? overTls(raw, url, tls) : request(raw, url, new NoAnswer("connection closed"));
+            return timedOut.get() ? new NoAnswer("no answer within " + DurationText.print(TIMEOUT)) : result;
         } finally {
             watchdog.interrupt();
             close(raw);

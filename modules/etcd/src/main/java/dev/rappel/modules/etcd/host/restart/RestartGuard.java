@@ -63,8 +63,7 @@ public record RestartGuard(
                 return blocker(state, host.name()).orElse(verdict);
             } else if (QuorumGuard.needsLeadershipTransfer(state, host.name())) {
                 return blocker(state, host.name()).orElseGet(() -> withLeadershipTransfer(denied));
-            } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
-                    || countdown.isOver()) {
+            } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY || countdown.isOver()) {
                 return verdict;
             }
             host.reportProgress("waiting " + countdown + ": " + denied.why());
@@ -78,11 +77,7 @@ public record RestartGuard(
      */
     private GuardVerdict withLeadershipTransfer(GuardVerdict.Denied denied) {
         return new GuardVerdict.Denied(
-                denied.reason(),
-                denied.why(),
-                denied.help(),
-                denied.seen(),
-                Optional.of(LeadershipTransfer.act(next)));
+                denied.reason(), denied.why(), denied.help(), denied.seen(), Optional.of(LeadershipTransfer.act(next)));
     }
 
     /** Returns a reason other than the quorum to deny the restart. */
@@ -100,19 +95,18 @@ public record RestartGuard(
                 .flatMap(self -> self.status().storage())
                 .flatMap(MinorVersion::parse)
                 .filter(storage -> minor.filter(n -> storage.compareTo(n) > 0).isPresent())
-                .map(storage ->
-                        new GuardVerdict.Denied(
-                                host
-                                        + " has storage version "
-                                        + storage
-                                        + ", on which etcd "
-                                        + minor.map(MinorVersion::toString).orElse("")
-                                        + " cannot start: the downgrade is no longer enabled",
-                                "to downgrade, run the playbook again from the start; to stay at "
-                                        + storage
-                                        + ": "
-                                        + storage.rollbackPlaybook(),
-                                ModuleCall.nothing()));
+                .map(storage -> new GuardVerdict.Denied(
+                        host
+                                + " has storage version "
+                                + storage
+                                + ", on which etcd "
+                                + minor.map(MinorVersion::toString).orElse("")
+                                + " cannot start: the downgrade is no longer enabled",
+                        "to downgrade, run the playbook again from the start; to stay at "
+                                + storage
+                                + ": "
+                                + storage.rollbackPlaybook(),
+                        ModuleCall.nothing()));
     }
 
     /**
@@ -123,10 +117,7 @@ public record RestartGuard(
         List<ClusterProblem> found = ClusterHealthCheck.alarms(state, toleratedAlarms.negate());
         return found.isEmpty() || state.on(host).isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new GuardVerdict.Denied(
-                                ClusterProblem.seen(found),
-                                ClusterProblem.help(found),
-                                ModuleCall.nothing()));
+                : Optional.of(new GuardVerdict.Denied(
+                        ClusterProblem.seen(found), ClusterProblem.help(found), ModuleCall.nothing()));
     }
 }

@@ -16,25 +16,13 @@ import java.util.Optional;
  * @param started whether an earlier task of the plan starts or restarts it
  */
 public record RestartNeed(
-        DiscoveredMember member,
-        boolean oldBinary,
-        boolean oldConfig,
-        Optional<HostProblem> blocker,
-        boolean started) {
-    RestartNeed(
-            DiscoveredMember member,
-            boolean oldProgram,
-            boolean oldConfig,
-            Optional<HostProblem> hindrance) {
+        DiscoveredMember member, boolean oldBinary, boolean oldConfig, Optional<HostProblem> blocker, boolean started) {
+    RestartNeed(DiscoveredMember member, boolean oldProgram, boolean oldConfig, Optional<HostProblem> hindrance) {
         this(member, oldProgram, oldConfig, hindrance, false);
     }
 
     public static RestartNeed of(DiscoveredMember member) {
-        return new RestartNeed(
-                member,
-                member.runsOldBinary(),
-                member.runsOldConfig(),
-                RestartBlockers.blocker(member));
+        return new RestartNeed(member, member.runsOldBinary(), member.runsOldConfig(), RestartBlockers.blocker(member));
     }
 
     /** Returns a copy with this blocker, unless there already is one. */

@@ -30,22 +30,18 @@ public final class RevocationListCheck {
     private RevocationListCheck() {}
 
     /** The CRL files of a running member that etcd {@code minor} could not use. */
-    public static List<HostProblem> findings(
-            HostAccess host, DiscoveredMember member, MinorVersion minor)
+    public static List<HostProblem> findings(HostAccess host, DiscoveredMember member, MinorVersion minor)
             throws Failure, InterruptedException {
         Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
         List<HostProblem> found = new ArrayList<>();
         for (String side : List.of("peer-", "")) {
             String option = side.isEmpty() ? "client-crl-file" : "peer-crl-file";
-            Optional<String> path =
-                    config.filter(options ->
-                                    options.value(side + "cert-file")
-                                            .filter(file -> !file.isEmpty())
-                                            .isPresent())
-                            .flatMap(options -> options.value(option))
-                            .filter(file -> !file.isEmpty() && RestartBlockers.isLiteral(file))
-                            .flatMap(file ->
-                                    member.process().map(process -> process.absolute(file)));
+            Optional<String> path = config.filter(options -> options.value(side + "cert-file")
+                            .filter(file -> !file.isEmpty())
+                            .isPresent())
+                    .flatMap(options -> options.value(option))
+                    .filter(file -> !file.isEmpty() && RestartBlockers.isLiteral(file))
+                    .flatMap(file -> member.process().map(process -> process.absolute(file)));
             if (path.isPresent()) {
                 host.read(path.get(), MAX_BYTES)
                         .flatMap(content -> problem(option, path.get(), content, minor))
@@ -55,44 +51,28 @@ public final class RevocationListCheck {
         return found;
     }
 
-    static Optional<HostProblem> problem(
-            String option, String path, byte[] content, MinorVersion minor) {
+    static Optional<HostProblem> problem(String option, String path, byte[] content, MinorVersion minor) {
         String file = option + " " + path;
         String effect = ": the member would refuse every connection";
         X509CRL list;
         try {
-            list =
-                    (X509CRL)
-                            CertificateFactory.getInstance("X.509")
-                                    .generateCRL(new ByteArrayInputStream(content));
+            list = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(content));
         } catch (CRLException | CertificateException e) {
-            return Optional.of(
-                    new HostProblem(
-                            file + " is not a CRL" + effect, "replace it with a valid one"));
+            return Optional.of(new HostProblem(file + " is not a CRL" + effect, "replace it with a valid one"));
         }
         if (minor.compareTo(DER_ONLY) < 0) {
             return Optional.empty();
         }
         if (list.getVersion() < 2) {
-            return Optional.of(
-                    new HostProblem(
-                            file
-                                    + " is a version 1 CRL, which etcd "
-                                    + minor
-                                    + " cannot parse"
-                                    + effect,
-                            "issue a version 2 CRL in DER; `openssl ca` does so when `crlnumber` is configured"));
+            return Optional.of(new HostProblem(
+                    file + " is a version 1 CRL, which etcd " + minor + " cannot parse" + effect,
+                    "issue a version 2 CRL in DER; `openssl ca` does so when `crlnumber` is configured"));
         }
         return content[0] == DER_SEQUENCE
                 ? Optional.empty()
-                : Optional.of(
-                        new HostProblem(
-                                file
-                                        + " is PEM, and etcd "
-                                        + minor
-                                        + " reads it only as DER"
-                                        + effect,
-                                "convert it; older versions read DER too, and no restart is needed: openssl crl -in %1$s -outform DER -out %1$s.der && cat %1$s.der > %1$s"
-                                        .formatted(path)));
+                : Optional.of(new HostProblem(
+                        file + " is PEM, and etcd " + minor + " reads it only as DER" + effect,
+                        "convert it; older versions read DER too, and no restart is needed: openssl crl -in %1$s -outform DER -out %1$s.der && cat %1$s.der > %1$s"
+                                .formatted(path)));
     }
 }

@@ -40,15 +40,15 @@ public final class StartupFilesCheck {
     private static final String AS_CLIENT = "client-";
 
     private static final String RENEWAL_HELP =
-            "restore the previous files and install the new ones with etcd-renew-certificates.yml, which rotates the CA in stages; or use a certificate issued by the CA that the running members trust";
+            "restore the previous files and install the new ones with etcd-renew-certificates.yml, which rotates the"
+                    + " CA in stages; or use a certificate issued by the CA that the running members trust";
 
     private final HostAccess host;
     private final MemberConfig config;
     private final DiscoveredMember.RunningMember process;
     private final List<HostProblem> found = new ArrayList<>();
 
-    private StartupFilesCheck(
-            HostAccess host, MemberConfig config, DiscoveredMember.RunningMember process) {
+    private StartupFilesCheck(HostAccess host, MemberConfig config, DiscoveredMember.RunningMember process) {
         this.host = host;
         this.config = config;
         this.process = process;
@@ -57,8 +57,7 @@ public final class StartupFilesCheck {
     /**
      * Returns the reasons why a running member could not reconnect to its peers after a restart.
      */
-    public static List<HostProblem> findings(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+    public static List<HostProblem> findings(HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         Optional<DiscoveredMember.RunningMember> process = member.process();
         Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
@@ -84,12 +83,7 @@ public final class StartupFilesCheck {
     /** Finds the files that the member's user cannot open. */
     private void checkReadable() throws Failure, InterruptedException {
         List<Value> arguments = new ArrayList<>(List.of(new Value.Int(process.pid())));
-        Stream.of(
-                        "cert-file",
-                        "key-file",
-                        "trusted-ca-file",
-                        AS_CLIENT + "cert-file",
-                        AS_CLIENT + "key-file")
+        Stream.of("cert-file", "key-file", "trusted-ca-file", AS_CLIENT + "cert-file", AS_CLIENT + "key-file")
                 .flatMap(name -> Stream.of(name, PEER + name))
                 .flatMap(name -> path(name).stream())
                 .map(Value.Text::new)
@@ -97,21 +91,14 @@ public final class StartupFilesCheck {
         if (arguments.size() == 1) {
             return;
         }
-        Script script =
-                Script.of(
-                                MemberDiscovery.text("closed.sh"),
-                                TIMEOUT,
-                                arguments.toArray(Value[]::new))
-                        .having(Script.Impact.NONE);
+        Script script = Script.of(MemberDiscovery.text("closed.sh"), TIMEOUT, arguments.toArray(Value[]::new))
+                .having(Script.Impact.NONE);
         host.run(script)
                 .out()
                 .lines()
-                .map(path ->
-                        new HostProblem(
-                                path
-                                        + " cannot be read by the member's user: it would not"
-                                        + " start again",
-                                "check its owner and mode, and those of its parent directories"))
+                .map(path -> new HostProblem(
+                        path + " cannot be read by the member's user: it would not" + " start again",
+                        "check its owner and mode, and those of its parent directories"))
                 .forEach(found::add);
     }
 
@@ -135,13 +122,12 @@ public final class StartupFilesCheck {
             if (KeyPairCheck.of(privateKey, chain.getFirst().getPublicKey())) {
                 return Optional.of(new PeerHandshake(chain, privateKey, List.of()));
             }
-            found.add(
-                    new HostProblem(
-                            key.get().name()
-                                    + " is not the key of "
-                                    + cert.orElseThrow().name()
-                                    + ": etcd would not start with them",
-                            "install a matching certificate and key"));
+            found.add(new HostProblem(
+                    key.get().name()
+                            + " is not the key of "
+                            + cert.orElseThrow().name()
+                            + ": etcd would not start with them",
+                    "install a matching certificate and key"));
         } catch (Failure unusable) {
             found.add(unusable(unusable));
         }
@@ -151,13 +137,9 @@ public final class StartupFilesCheck {
     private void checkExpiry(String path, X509Certificate certificate) {
         Instant end = certificate.getNotAfter().toInstant();
         if (end.isBefore(Instant.now())) {
-            found.add(
-                    new HostProblem(
-                            path
-                                    + " expired on "
-                                    + end
-                                    + ": the other members would refuse it after a restart",
-                            "renew it; the member reloads it without a restart"));
+            found.add(new HostProblem(
+                    path + " expired on " + end + ": the other members would refuse it after a restart",
+                    "renew it; the member reloads it without a restart"));
         }
     }
 
@@ -181,17 +163,17 @@ public final class StartupFilesCheck {
         Optional<PemReader> file = read(PEER + "trusted-ca-file");
         List<X509Certificate> all = certificates(file);
         Instant now = Instant.now();
-        List<X509Certificate> valid =
-                all.stream().filter(c -> c.getNotAfter().toInstant().isAfter(now)).toList();
+        List<X509Certificate> valid = all.stream()
+                .filter(c -> c.getNotAfter().toInstant().isAfter(now))
+                .toList();
         if (valid.isEmpty() && !all.isEmpty()) {
-            found.add(
-                    new HostProblem(
-                            "the CA in "
-                                    + file.orElseThrow().name()
-                                    + " expired on "
-                                    + all.getLast().getNotAfter().toInstant()
-                                    + ": after a restart the member would trust no peer",
-                            "replace it with etcd-renew-certificates.yml"));
+            found.add(new HostProblem(
+                    "the CA in "
+                            + file.orElseThrow().name()
+                            + " expired on "
+                            + all.getLast().getNotAfter().toInstant()
+                            + ": after a restart the member would trust no peer",
+                    "replace it with etcd-renew-certificates.yml"));
         }
         return valid;
     }
@@ -199,12 +181,9 @@ public final class StartupFilesCheck {
     private void checkHandshakes(PeerHandshake handshake, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         for (ListedMember other : others(connections)) {
-            Optional<PeerHandshake.Refusal> refusal =
-                    handshake
-                            .with(host, other)
-                            .filter(result ->
-                                    result.cause() != PeerHandshake.Cause.CLOSED
-                                            || !bindsSourceAddress());
+            Optional<PeerHandshake.Refusal> refusal = handshake
+                    .with(host, other)
+                    .filter(result -> result.cause() != PeerHandshake.Cause.CLOSED || !bindsSourceAddress());
             if (refusal.isPresent()) {
                 found.add(refused(other.name(), refusal.get()));
                 return;
@@ -228,23 +207,20 @@ public final class StartupFilesCheck {
         } else if (refusal.cause() == PeerHandshake.Cause.EXPIRED) {
             // Neither this member's certificate nor the CA on its disk has expired.
             return new HostProblem(
-                    other
-                            + " still has an expired CA in memory, and would reject this member after a restart",
-                    "once the renewed CA is on all hosts, restart etcd on all of them at once; clients will wait for a few seconds");
+                    other + " still has an expired CA in memory, and would reject this member after a restart",
+                    "once the renewed CA is on all hosts, restart etcd on all of them at once; clients will wait for a"
+                            + " few seconds");
         }
         return new HostProblem(
                 "%s refuses %s (%s): the other members would refuse it after a restart"
                         .formatted(other, pathOrName(PEER + "cert-file"), refusal.why()),
                 refusal.cause() == PeerHandshake.Cause.CLOSED
-                        ? "see the reason on "
-                                + other
-                                + ": journalctl -u etcd | grep 'rejected connection'"
+                        ? "see the reason on " + other + ": journalctl -u etcd | grep 'rejected connection'"
                         : RENEWAL_HELP);
     }
 
     /** Returns the member's peers; empty if it cannot be queried, which other checks report. */
-    private List<ListedMember> others(MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    private List<ListedMember> others(MemberAccessByHost connections) throws Failure, InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             long own = rpc.status().id();
             return rpc.members().stream().filter(m -> m.id() != own).toList();
@@ -262,8 +238,7 @@ public final class StartupFilesCheck {
 
     private Optional<PemReader> read(String name) throws Failure, InterruptedException {
         Optional<String> path = path(name);
-        Optional<byte[]> text =
-                path.isEmpty() ? Optional.empty() : host.read(path.get(), MAX_FILE_BYTES);
+        Optional<byte[]> text = path.isEmpty() ? Optional.empty() : host.read(path.get(), MAX_FILE_BYTES);
         return text.map(bytes -> new PemReader(path.orElseThrow(), bytes));
     }
 

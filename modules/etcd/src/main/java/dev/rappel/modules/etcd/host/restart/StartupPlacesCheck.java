@@ -24,15 +24,13 @@ public final class StartupPlacesCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Captures the IP address and port of a listen URL. IPv4-mapped IPv6 addresses are skipped. */
-    private static final Pattern ADDRESS =
-            Pattern.compile("https?://(\\[[0-9a-fA-F:]+]|[0-9.]+):(\\d+)");
+    private static final Pattern ADDRESS = Pattern.compile("https?://(\\[[0-9a-fA-F:]+]|[0-9.]+):(\\d+)");
 
     private final DiscoveredMember member;
     private final MemberConfig config;
     private final DiscoveredMember.RunningMember process;
 
-    private StartupPlacesCheck(
-            DiscoveredMember member, MemberConfig config, DiscoveredMember.RunningMember process) {
+    private StartupPlacesCheck(DiscoveredMember member, MemberConfig config, DiscoveredMember.RunningMember process) {
         this.member = member;
         this.config = config;
         this.process = process;
@@ -44,10 +42,9 @@ public final class StartupPlacesCheck {
     public static List<HostProblem> findings(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         Optional<DiscoveredMember.RunningMember> process = member.process();
-        Optional<MemberConfig> config =
-                RestartBlockers.minor(member)
-                        .map(member::config)
-                        .filter(known -> known.parseError().isEmpty());
+        Optional<MemberConfig> config = RestartBlockers.minor(member)
+                .map(member::config)
+                .filter(known -> known.parseError().isEmpty());
         return process.isEmpty() || config.isEmpty()
                 ? List.of()
                 : new StartupPlacesCheck(member, config.get(), process.get()).findings(host);
@@ -65,12 +62,8 @@ public final class StartupPlacesCheck {
                     arguments.add(new Value.Text(url.group(1).replaceAll("[\\[\\]]", "")));
                     arguments.add(new Value.Text(url.group(2)));
                 });
-        Script script =
-                Script.of(
-                                MemberDiscovery.text("places.sh"),
-                                TIMEOUT,
-                                arguments.toArray(Value[]::new))
-                        .having(Script.Impact.NONE);
+        Script script = Script.of(MemberDiscovery.text("places.sh"), TIMEOUT, arguments.toArray(Value[]::new))
+                .having(Script.Impact.NONE);
         return host.run(script)
                 .out()
                 .lines()
@@ -97,20 +90,11 @@ public final class StartupPlacesCheck {
     private static HostProblem problem(String[] fields, String walDirectory) {
         return switch (fields[0]) {
             case "log" ->
-                    new HostProblem(
-                            "the member's WAL is in "
-                                    + fields[1]
-                                    + ", but it would restart without it, in "
-                                    + walDirectory,
-                            "set its wal-dir to "
-                                    + fields[1]
-                                    + "; to move the WAL, stop the member first");
+                new HostProblem(
+                        "the member's WAL is in " + fields[1] + ", but it would restart without it, in " + walDirectory,
+                        "set its wal-dir to " + fields[1] + "; to move the WAL, stop the member first");
             case "absent" -> unbindable(fields[1] + ", which is not an address of this host");
-            default ->
-                    unbindable(
-                            "port "
-                                    + fields[1].replaceFirst(" ", ", where ")
-                                    + " is already listening");
+            default -> unbindable("port " + fields[1].replaceFirst(" ", ", where ") + " is already listening");
         };
     }
 

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Versions taken out of archives. */
 final class ArchiveVersionReaderTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** The version that a playbook gets, given what it wants and the archive's first entry. */
     private String taken(String wanted, String entry) throws IOException, Failure {

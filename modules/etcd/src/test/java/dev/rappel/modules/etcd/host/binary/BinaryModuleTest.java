@@ -23,43 +23,36 @@ final class BinaryModuleTest {
     /**
      * @param kept whether the program that comes lies beside the one that goes
      */
-    private static Change<BinaryState> change(
-            String more, String before, String after, boolean kept) throws Exception {
-        DiscoveredMember member =
-                TestMember.of("program etcd 00 " + before + " - /opt/current/etcd", more);
-        BinaryArguments args =
-                new BinaryArguments(
-                        VersionNumber.parse(after).orElseThrow(),
-                        Optional.empty(),
-                        false,
-                        true,
-                        Optional.empty(),
-                        Optional.empty(),
-                        "etcd");
+    private static Change<BinaryState> change(String more, String before, String after, boolean kept) throws Exception {
+        DiscoveredMember member = TestMember.of("program etcd 00 " + before + " - /opt/current/etcd", more);
+        BinaryArguments args = new BinaryArguments(
+                VersionNumber.parse(after).orElseThrow(),
+                Optional.empty(),
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                "etcd");
         BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
         BinaryState state = new BinaryState(member, after, Map.of("etcd", ""), kept);
         return module.diff(state, ModuleCall.of(args));
     }
 
     @Test
-    void where_no_program_can_be_started_none_is_brought_and_one_that_was_kept_comes_back()
-            throws Exception {
+    void where_no_program_can_be_started_none_is_brought_and_one_that_was_kept_comes_back() throws Exception {
         String noexec = "barred /var/lib";
         assertThat(change(noexec, "3.7.1", "3.6.14", false))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("from /var/lib,", "noexec"));
+                        Change.Blocked.class, b -> assertThat(b.why()).contains("from /var/lib,", "noexec"));
         assertThat(change(noexec, "3.6.14", "3.7.1", true)).isInstanceOf(Change.Some.class);
     }
 
     @Test
-    void a_folder_that_is_named_for_the_version_that_goes_is_told_with_the_way_around_it()
-            throws Exception {
+    void a_folder_that_is_named_for_the_version_that_goes_is_told_with_the_way_around_it() throws Exception {
         assertThat(described("/opt/etcd-v3.7.1", "3.7.1", "3.6.14"))
                 .startsWith("3.7.1 → 3.6.14; its directory /opt/etcd-v3.7.1 is still named after")
                 .contains("point ExecStart at a symlink");
-        assertThat(described("/opt/etcd/3.7", "3.7.1", "3.6.14"))
-                .contains("/opt/etcd/3.7 is still named");
+        assertThat(described("/opt/etcd/3.7", "3.7.1", "3.6.14")).contains("/opt/etcd/3.7 is still named");
     }
 
     @Test

@@ -16,7 +16,10 @@ class ActivationTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 
     private final LocalHost host = new LocalHost();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
+
     private Path name;
     private Path kept;
     private Path staged;
@@ -29,9 +32,7 @@ class ActivationTest {
     }
 
     private void activate() throws Exception {
-        step(
-                MemberScripts.run(
-                        "activate.sh", SOON, name.toString(), staged.toString(), kept.toString()));
+        step(MemberScripts.run("activate.sh", SOON, name.toString(), staged.toString(), kept.toString()));
         assertThat(name).hasContent("3.6.14").isRegularFile();
         assertThat(Files.isSymbolicLink(name)).isFalse();
     }
@@ -92,15 +93,8 @@ class ActivationTest {
     }
 
     private void turn(Path link, String to) throws Exception {
-        step(
-                MemberScripts.run(
-                        "place.sh",
-                        SOON,
-                        name.toString(),
-                        staged.toString(),
-                        kept.toString(),
-                        link.toString(),
-                        to));
+        step(MemberScripts.run(
+                "place.sh", SOON, name.toString(), staged.toString(), kept.toString(), link.toString(), to));
         step(MemberScripts.run("link.sh", SOON, link.toString(), to));
     }
 
@@ -121,9 +115,7 @@ class ActivationTest {
         assertThat(kept).hasContent("3.7.1");
         for (int i = 0; i < 2; i++) {
             step(MemberScripts.run("link.sh", SOON, current.toString(), "v3.7.1"));
-            step(
-                    MemberScripts.run(
-                            "unplace.sh", SOON, current.toString(), "v3.6.14", kept.toString()));
+            step(MemberScripts.run("unplace.sh", SOON, current.toString(), "v3.6.14", kept.toString()));
         }
         assertThat(name).hasContent("3.7.1");
         assertThat(folder.resolve("v3.6.14")).doesNotExist();

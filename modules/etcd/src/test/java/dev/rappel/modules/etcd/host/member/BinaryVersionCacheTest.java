@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BinaryVersionCacheTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private BinaryVersionCache kept(Instant now) {
         return BinaryVersionCache.persistent(folder.resolve("sums"), now);
@@ -23,9 +24,7 @@ final class BinaryVersionCacheTest {
     void what_one_command_learnt_the_next_one_knows() throws Exception {
         kept(Instant.now()).learn("m:1:2:3:4", "ab", "3.7.1");
         assertThat(kept(Instant.now()).text()).isEqualTo("m:1:2:3:4 ab 3.7.1");
-        assertThat(
-                        PosixFilePermissions.toString(
-                                Files.getPosixFilePermissions(folder.resolve("sums"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("sums"))))
                 .isEqualTo("rw-------");
     }
 

@@ -7,7 +7,6 @@ import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
@@ -16,6 +15,7 @@ import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real member of 3.5, whose downgrade and log entries do not show in its status. */
 @Tag("modules")
 final class Member35IT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final LocalHost host = new LocalHost();
     private MemberAccess access;
@@ -40,33 +41,30 @@ final class Member35IT {
 
     @BeforeEach
     void up() throws Exception {
-        Path binary =
-                ReleaseStore.ofThisUser()
-                        .get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT)
-                        .etcd();
+        Path binary = ReleaseStore.ofThisUser()
+                .get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT)
+                .etcd();
         String clients = "http://127.0.0.1:" + freePort();
         String peers = "http://127.0.0.1:" + freePort();
-        etcd =
-                new ProcessBuilder(
-                                binary.toString(),
-                                "--data-dir=" + folder.resolve("data"),
-                                "--listen-client-urls=" + clients,
-                                "--advertise-client-urls=" + clients,
-                                "--listen-peer-urls=" + peers,
-                                "--initial-advertise-peer-urls=" + peers,
-                                "--initial-cluster=default=" + peers)
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("log").toFile())
-                        .start();
-        access =
-                new MemberAccess(
-                        "etcd",
-                        Optional.of(clients),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+        etcd = new ProcessBuilder(
+                        binary.toString(),
+                        "--data-dir=" + folder.resolve("data"),
+                        "--listen-client-urls=" + clients,
+                        "--advertise-client-urls=" + clients,
+                        "--listen-peer-urls=" + peers,
+                        "--initial-advertise-peer-urls=" + peers,
+                        "--initial-cluster=default=" + peers)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
+        access = new MemberAccess(
+                "etcd",
+                Optional.of(clients),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         while (!query().hasQuorum()
                 || !query().leader().orElseThrow().clusterVersion().equals("3.5.0")) {
             assertThat(etcd.isAlive()).isTrue();
@@ -110,12 +108,8 @@ final class Member35IT {
         assertThat(pending()).isEqualTo(DowngradeStatus.ON);
         request(DowngradeAction.CANCEL, "");
         assertThat(pending()).isEqualTo(DowngradeStatus.OFF);
-        assertThat(
-                        UnreadableWalEntries.newest(
-                                host,
-                                folder.resolve("data/member/wal").toString(),
-                                UnreadableWalEntries.METADATA,
-                                0))
+        assertThat(UnreadableWalEntries.newest(
+                        host, folder.resolve("data/member/wal").toString(), UnreadableWalEntries.METADATA, 0))
                 .as("its attributes and the cluster's version, which 3.7.1 cannot read")
                 .isPositive();
     }

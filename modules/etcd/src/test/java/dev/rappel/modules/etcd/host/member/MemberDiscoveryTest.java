@@ -21,7 +21,9 @@ final class MemberDiscoveryTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final MinorVersion MINOR = new MinorVersion(3, 6);
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
+
     private Path folder;
     private Path unit;
 
@@ -63,9 +65,7 @@ final class MemberDiscoveryTest {
     void a_script_that_is_called_etcdctl_is_no_program_to_be_replaced() throws Exception {
         written(unit, "[Service]\nExecStart=" + folder + "/bin/etcd\n");
         try (UnitHere host = new UnitHere(folder, Map.of())) {
-            written(
-                    folder.resolve("bin/etcdctl"),
-                    "#!/bin/sh\nexec /opt/etcdctl --cacert x \"$@\"\n");
+            written(folder.resolve("bin/etcdctl"), "#!/bin/sh\nexec /opt/etcdctl --cacert x \"$@\"\n");
             Files.copy(folder.resolve("bin/etcd"), folder.resolve("bin/etcdutl"));
             assertThat(asked(host).programs()).containsOnlyKeys("etcd", "etcdutl");
         }
@@ -76,8 +76,7 @@ final class MemberDiscoveryTest {
         Files.createSymbolicLink(folder.resolve("current"), Path.of("bin"));
         Files.createSymbolicLink(folder.resolve("etcd"), Path.of("bin/etcd"));
         try (UnitHere host = new UnitHere(folder, Map.of())) {
-            host.reportProgress(
-                    "LoadState=loaded", "ExecStart={ path=" + folder + "/current/etcd }");
+            host.reportProgress("LoadState=loaded", "ExecStart={ path=" + folder + "/current/etcd }");
             assertThat(answer(host).programs().values())
                     .extracting(DiscoveredMember.Program::path)
                     .containsExactly(folder + "/current/etcd");
@@ -88,8 +87,7 @@ final class MemberDiscoveryTest {
     }
 
     @Test
-    void a_program_beside_a_wrapper_whose_name_begins_like_it_is_not_the_members()
-            throws Exception {
+    void a_program_beside_a_wrapper_whose_name_begins_like_it_is_not_the_members() throws Exception {
         try (UnitHere host = new UnitHere(folder, Map.of())) {
             Path beside = Files.createDirectory(folder.resolve("local"));
             Files.copy(folder.resolve("bin/etcd"), beside.resolve("etcd"));
@@ -101,8 +99,7 @@ final class MemberDiscoveryTest {
     }
 
     @Test
-    void what_a_wrapper_has_started_is_the_members_program_whatever_it_is_called()
-            throws Exception {
+    void what_a_wrapper_has_started_is_the_members_program_whatever_it_is_called() throws Exception {
         try (UnitHere host = new UnitHere(folder, Map.of())) {
             Path program = Files.move(folder.resolve("bin/etcd"), folder.resolve("etcd_server"));
             host.starts(folder.resolve("start"));
@@ -161,8 +158,7 @@ final class MemberDiscoveryTest {
     }
 
     @Test
-    void a_member_that_was_started_before_its_authority_was_renewed_runs_what_is_old()
-            throws Exception {
+    void a_member_that_was_started_before_its_authority_was_renewed_runs_what_is_old() throws Exception {
         Path authority = folder.resolve("peer-ca.pem");
         Path certificate = folder.resolve("peer.pem");
         for (Path file : new Path[] {authority, certificate}) {
@@ -217,21 +213,17 @@ final class MemberDiscoveryTest {
         written(read, "NAME=one\n");
         Path searched = folder.resolve("etcd.env");
         written(searched, "ETCD_DEBUG=true\n");
-        written(
-                script,
-                """
-                #!/bin/sh
-                # . /not/this
-                . %s
-                export $(grep -v '^#' %s | xargs)
-                exec bin/etcd --name $NAME
-                """
-                        .formatted(read, searched));
+        written(script, """
+            #!/bin/sh
+            # . /not/this
+            . %s
+            export $(grep -v '^#' %s | xargs)
+            exec bin/etcd --name $NAME
+            """.formatted(read, searched));
         try (UnitHere host = new UnitHere(folder, Map.of())) {
             host.starts(script);
             assertThat(answer(host).scripts())
-                    .containsExactlyInAnyOrder(
-                            script.toString(), read.toString(), searched.toString());
+                    .containsExactlyInAnyOrder(script.toString(), read.toString(), searched.toString());
             assertThat(answer(host).runsOldConfig()).isFalse();
             written(read, "NAME=two\n");
             assertThat(answer(host).newer()).containsExactly(read.toString());
@@ -257,18 +249,14 @@ final class MemberDiscoveryTest {
     }
 
     @Test
-    void the_program_of_a_member_that_is_down_is_found_in_the_script_that_starts_it()
-            throws Exception {
+    void the_program_of_a_member_that_is_down_is_found_in_the_script_that_starts_it() throws Exception {
         Path script = folder.resolve("start-etcd");
-        written(
-                script,
-                """
-                #!/bin/sh
-                # formerly /old/etcd
-                . /etc/default/etcd
-                exec %1$s/bin/etcd --data-dir=%1$s/data
-                """
-                        .formatted(folder));
+        written(script, """
+            #!/bin/sh
+            # formerly /old/etcd
+            . /etc/default/etcd
+            exec %1$s/bin/etcd --data-dir=%1$s/data
+            """.formatted(folder));
         try (UnitHere host = new UnitHere(folder, Map.of())) {
             host.starts(script);
             host.process().destroyForcibly().waitFor();
@@ -296,10 +284,8 @@ final class MemberDiscoveryTest {
             DiscoveredMember member = discovery.answer("etcd", host.run(discovery.ask("etcd")));
             assertThat(member.programs().get("etcd"))
                     .extracting(DiscoveredMember.Program::link)
-                    .isEqualTo(
-                            Optional.of(
-                                    new VersionLink(
-                                            folder.resolve("current").toString(), "v3.7.1")));
+                    .isEqualTo(Optional.of(
+                            new VersionLink(folder.resolve("current").toString(), "v3.7.1")));
         }
     }
 
@@ -311,12 +297,7 @@ final class MemberDiscoveryTest {
         written(unit, "[Service]\nExecStart=" + folder + "/bin/etcd\nEnvironment=ETCD_NAME=a\n");
         UnitHere.old(unit);
         try (UnitHere host = new UnitHere(folder, Map.of("ETCD_NAME", "a"))) {
-            String[] told = {
-                "Id=../../.." + unit,
-                "LoadState=loaded",
-                "NeedDaemonReload=no",
-                "FragmentPath=" + unit
-            };
+            String[] told = {"Id=../../.." + unit, "LoadState=loaded", "NeedDaemonReload=no", "FragmentPath=" + unit};
             host.reportProgress(told);
             assertThat(answer(host).runsOldConfig()).isFalse();
             Path environment = folder.resolve("etcd.env");
@@ -354,8 +335,7 @@ final class MemberDiscoveryTest {
     }
 
     @Test
-    void drop_ins_may_have_been_deleted_where_their_folder_is_newer_than_the_process()
-            throws Exception {
+    void drop_ins_may_have_been_deleted_where_their_folder_is_newer_than_the_process() throws Exception {
         Path dropIns = Files.createDirectory(folder.resolve("etcd.service.d"));
         UnitHere.old(dropIns);
         try (UnitHere host = new UnitHere(folder, Map.of())) {
@@ -372,15 +352,13 @@ final class MemberDiscoveryTest {
     }
 
     private static String dataOf(DiscoveredMember member) {
-        return member.dataDirectory(member.config(MINOR)).map(DataDirectory::path).orElse("not found");
+        return member.dataDirectory(member.config(MINOR))
+                .map(DataDirectory::path)
+                .orElse("not found");
     }
 
     private DiscoveredMember asked(UnitHere host) throws Exception {
-        host.reportProgress(
-                "LoadState=loaded",
-                "ActiveState=active",
-                "SubState=running",
-                "FragmentPath=" + unit);
+        host.reportProgress("LoadState=loaded", "ActiveState=active", "SubState=running", "FragmentPath=" + unit);
         return answer(host);
     }
 

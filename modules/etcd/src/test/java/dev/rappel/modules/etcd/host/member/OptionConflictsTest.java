@@ -27,14 +27,13 @@ final class OptionConflictsTest {
 
     private static List<String> of(String lines, Map<String, String> configFiles) {
         String unit = "[Service]\n" + lines;
-        ConfigSources files =
-                new ConfigSources(
-                        "etcd.service",
-                        List.of(new ConfigSources.TextFile("/u", unit + "\n")),
-                        List.of(),
-                        configFiles,
-                        Optional.empty(),
-                        Map.of());
+        ConfigSources files = new ConfigSources(
+                "etcd.service",
+                List.of(new ConfigSources.TextFile("/u", unit + "\n")),
+                List.of(),
+                configFiles,
+                Optional.empty(),
+                Map.of());
         return OptionConflicts.of(MemberConfig.of(files, new MinorVersion(3, 7)))
                 .map(HostProblem::what)
                 .toList();
@@ -44,10 +43,7 @@ final class OptionConflictsTest {
     void a_flag_beside_its_variable_is_told_with_both_places() {
         assertThat(of("--name one", "ETCD_NAME="))
                 .singleElement()
-                .satisfies(what ->
-                        assertThat(what)
-                                .contains(
-                                        "--name is set twice", "as ETCD_NAME", "exit at startup"));
+                .satisfies(what -> assertThat(what).contains("--name is set twice", "as ETCD_NAME", "exit at startup"));
         assertThat(of("--config-file=/x --name one", "ETCD_NAME=one")).isEmpty();
     }
 
@@ -56,7 +52,8 @@ final class OptionConflictsTest {
     void a_member_that_is_down_may_have_what_is_missing_from_a_shell() {
         String url = "Environment=ETCD_LISTEN_CLIENT_URLS=https://1.2.3.4:1\n";
         assertThat(ofUnit(url + "ExecStart=/bin/etcd")).isNotEmpty();
-        assertThat(ofUnit(url + "ExecStart=/bin/sh -c 'exec etcd $(cat /etc/flags)'")).isEmpty();
+        assertThat(ofUnit(url + "ExecStart=/bin/sh -c 'exec etcd $(cat /etc/flags)'"))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -67,7 +64,8 @@ final class OptionConflictsTest {
                 "--cert-file=/c --cipher-suites=TLS_AES_128_GCM_SHA256 | HTTP/2 needs " + GCM,
                 "--tls-min-version=TLS1.3 --cipher-suites=" + GCM + " | only TLS 1.3",
                 "--listen-peer-urls=https://1.2.3.4:1 --peer-cert-file=/c | requires peer-key-file",
-                "--listen-peer-urls=https://1.2.3.4:1 --peer-auto-tls --peer-client-key-file=/c | requires peer-client-cert-file",
+                "--listen-peer-urls=https://1.2.3.4:1 --peer-auto-tls --peer-client-key-file=/c | requires"
+                        + " peer-client-cert-file",
                 "--election-timeout=499 | at least five times the heartbeat interval (100 ms)",
                 "--election-timeout=50001 | maximum election timeout is 50000 ms",
                 "--listen-client-urls=http://1.2.3.4:1 | requires advertise-client-urls",
@@ -80,7 +78,9 @@ final class OptionConflictsTest {
                 "--initial-cluster=a=http://a:1 --discovery-srv=b | combined with initial-cluster"
             })
     void what_etcd_refuses_is_told(String flags, String why) {
-        assertThat(of(flags, "A=b")).singleElement().satisfies(w -> assertThat(w).contains(why));
+        assertThat(of(flags, "A=b"))
+                .singleElement()
+                .satisfies(w -> assertThat(w).contains(why));
     }
 
     @ParameterizedTest
@@ -105,35 +105,33 @@ final class OptionConflictsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "client-transport-security: {cert-file: /c, key-file: /k}|peer-transport-security: {cert-file: /c, key-file: /k}",
+                "client-transport-security: {cert-file: /c, key-file: /k}|peer-transport-security: {cert-file: /c,"
+                        + " key-file: /k}",
                 "client-transport-security: &tls|  cert-file: /c|  key-file: /k|peer-transport-security: *tls",
                 "client-transport-security: &tls|  cert-file: /c|  key-file: /k|peer-transport-security:|  <<: *tls",
-                "x-tls: &tls {cert-file: /c, key-file: /k}|client-transport-security: *tls|peer-transport-security:|  <<: *tls|  client-cert-auth: true"
+                "x-tls: &tls {cert-file: /c, key-file: /k}|client-transport-security: *tls|peer-transport-security:| "
+                        + " <<: *tls|  client-cert-auth: true"
             })
     void certificates_of_a_configuration_file_are_found(String keys) {
-        String urls =
-                "listen-client-urls: https://1.2.3.4:1\nlisten-peer-urls: https://1.2.3.4:2\n";
-        assertThat(
-                        of(
-                                "ExecStart=/bin/etcd --config-file=/y",
-                                Map.of("/y", urls + keys.replace("|", "\n") + "\n")))
+        String urls = "listen-client-urls: https://1.2.3.4:1\nlisten-peer-urls: https://1.2.3.4:2\n";
+        assertThat(of("ExecStart=/bin/etcd --config-file=/y", Map.of("/y", urls + keys.replace("|", "\n") + "\n")))
                 .isEmpty();
     }
 
     /** As templates write what has no value. */
     @Test
     void a_key_that_is_null_says_nothing() {
-        String keys =
-                """
-                wal-dir: null
-                discovery: ~
-                discovery-srv: NULL
-                tls-min-version: null
-                auto-compaction-retention: ~
-                initial-cluster: a=http://1.2.3.4:2
-                listen-peer-urls: https://1.2.3.4:2
-                peer-transport-security: {cert-file: null, key-file: Null, auto-tls: true}
-                """;
-        assertThat(of("ExecStart=/bin/etcd --config-file=/y", Map.of("/y", keys))).isEmpty();
+        String keys = """
+            wal-dir: null
+            discovery: ~
+            discovery-srv: NULL
+            tls-min-version: null
+            auto-compaction-retention: ~
+            initial-cluster: a=http://1.2.3.4:2
+            listen-peer-urls: https://1.2.3.4:2
+            peer-transport-security: {cert-file: null, key-file: Null, auto-tls: true}
+            """;
+        assertThat(of("ExecStart=/bin/etcd --config-file=/y", Map.of("/y", keys)))
+                .isEmpty();
     }
 }

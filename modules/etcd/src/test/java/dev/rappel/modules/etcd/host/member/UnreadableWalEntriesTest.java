@@ -3,9 +3,9 @@ package dev.rappel.modules.etcd.host.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.testkit.LocalHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Log files with entries as 3.5.33 writes them, and their unused rest. */
 final class UnreadableWalEntriesTest {
-    @TempDir Path log;
+    @TempDir
+    Path log;
 
     /** The entry 300, whose request has a number of nine bytes, as etcd's have. */
     private static final byte[] REQUEST = {
@@ -66,8 +67,7 @@ final class UnreadableWalEntriesTest {
     }
 
     private long newest() throws Exception {
-        return UnreadableWalEntries.newest(
-                new LocalHost(), log.toString(), UnreadableWalEntries.METADATA, 0);
+        return UnreadableWalEntries.newest(new LocalHost(), log.toString(), UnreadableWalEntries.METADATA, 0);
     }
 
     @Test
@@ -87,7 +87,8 @@ final class UnreadableWalEntriesTest {
 
     @Test
     void only_the_first_patches_of_3_7_end_on_them() {
-        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.7.3").orElseThrow())).isTrue();
+        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.7.3").orElseThrow()))
+                .isTrue();
         assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.7.4").orElseThrow()))
                 .isFalse();
         assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.6.1").orElseThrow()))
@@ -95,14 +96,12 @@ final class UnreadableWalEntriesTest {
     }
 
     @Test
-    void a_program_that_was_put_there_by_hand_and_would_end_on_them_is_not_started()
-            throws Exception {
+    void a_program_that_was_put_there_by_hand_and_would_end_on_them_is_not_started() throws Exception {
         write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
-        assertThat(hindrance("3.7.1", "-"))
-                .hasValueSatisfying(problem -> {
-                    assertThat(problem.what()).contains("3.7.1 is installed, which crashes");
-                    assertThat(problem.help()).contains("3.7.4", "etcd-downgrade-cancel");
-                });
+        assertThat(hindrance("3.7.1", "-")).hasValueSatisfying(problem -> {
+            assertThat(problem.what()).contains("3.7.1 is installed, which crashes");
+            assertThat(problem.help()).contains("3.7.4", "etcd-downgrade-cancel");
+        });
         assertThat(hindrance("3.7.4", "-")).isEmpty();
         String later = "0000000000000002-0000000000000200.snap";
         assertThat(hindrance("3.7.1", later)).as("a start begins at " + later).isEmpty();
@@ -127,10 +126,7 @@ final class UnreadableWalEntriesTest {
     @Test
     void questions_by_the_interface_of_etcd_2_are_found_in_the_log() throws Exception {
         byte[] start = Arrays.copyOf(REQUEST, REQUEST.length - 6);
-        write(
-                "0000000000000001-0000000000000100.wal",
-                start,
-                new byte[] {4, 'Q', 'G', 'E', 'T', 0x1a, 0, 0x22, 0});
+        write("0000000000000001-0000000000000100.wal", start, new byte[] {4, 'Q', 'G', 'E', 'T', 0x1a, 0, 0x22, 0});
         assertThat(keysOfEtcd2(Files.createDirectory(log.resolve("d")), "-")).isPresent();
     }
 
@@ -162,10 +158,7 @@ final class UnreadableWalEntriesTest {
                         "pid 7",
                         "exe_version 3.6.14",
                         "environ ETCD_DATA_DIR=/d",
-                        TestMember.unit(
-                                "[Service]\nExecStart=/bin/etcd --data-dir /d --wal-dir "
-                                        + log
-                                        + "\n"),
+                        TestMember.unit("[Service]\nExecStart=/bin/etcd --data-dir /d --wal-dir " + log + "\n"),
                         "data " + snapshot + " 0 0 open /d"));
     }
 }

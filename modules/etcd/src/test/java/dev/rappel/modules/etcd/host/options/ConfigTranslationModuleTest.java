@@ -22,43 +22,32 @@ final class ConfigTranslationModuleTest {
         return change("3.4", "3.5", translate, lines);
     }
 
-    private static Change<DiscoveredMember> change(
-            String from, String to, boolean translate, String... lines) {
-        ConfigTranslationArguments args =
-                new ConfigTranslationArguments(
-                        "etcd",
-                        VersionNumber.parse(from),
-                        VersionNumber.parse(to).orElseThrow(),
-                        translate);
-        return new ConfigTranslationModule(BinaryVersionCache.none())
-                .diff(TestMember.of(lines), ModuleCall.of(args));
+    private static Change<DiscoveredMember> change(String from, String to, boolean translate, String... lines) {
+        ConfigTranslationArguments args = new ConfigTranslationArguments(
+                "etcd", VersionNumber.parse(from), VersionNumber.parse(to).orElseThrow(), translate);
+        return new ConfigTranslationModule(BinaryVersionCache.none()).diff(TestMember.of(lines), ModuleCall.of(args));
     }
 
     @Test
     void what_stood_in_its_files_comes_back() {
         byte[] before = BEFORE.getBytes(StandardCharsets.UTF_8);
-        String past =
-                "past 3.5 "
-                        + Sha256.of(OF_34.getBytes(StandardCharsets.UTF_8))
-                        + " ="
-                        + Base64.getEncoder().encodeToString(before)
-                        + " /etc/systemd/system/etcd.service";
+        String past = "past 3.5 "
+                + Sha256.of(OF_34.getBytes(StandardCharsets.UTF_8))
+                + " ="
+                + Base64.getEncoder().encodeToString(before)
+                + " /etc/systemd/system/etcd.service";
         assertThat(change(false, TestMember.unit(OF_34), past))
                 .isInstanceOfSatisfying(
                         Change.Some.class,
-                        some ->
-                                assertThat(some.acts().toString())
-                                        .contains(
-                                                "restored as it was for etcd 3.5",
-                                                "raft-read-timeout"));
+                        some -> assertThat(some.acts().toString())
+                                .contains("restored as it was for etcd 3.5", "raft-read-timeout"));
         assertThat(change(false, TestMember.unit(BEFORE), past)).isInstanceOf(Change.None.class);
     }
 
     @Test
     void what_was_kept_on_the_way_down_from_a_version_does_not_count_on_the_way_down_to_it() {
         String[] lines = {
-            TestMember.unit(
-                    "[Service]\nExecStart=/bin/etcd --feature-gates=FastLeaseKeepAlive=true\n"),
+            TestMember.unit("[Service]\nExecStart=/bin/etcd --feature-gates=FastLeaseKeepAlive=true\n"),
             "went 3.6 3.5",
             "past 3.6 00 - /etc/systemd/system/etcd.service.d/zz-rappel.conf"
         };

@@ -21,8 +21,7 @@ final class PeerUrlCheckTest {
         "http://10.0.0.1:2381, http://10.0.0.1:2380, http://10.0.0.1:2381, false",
         "http://10.9.9.9:443, http://10.0.0.1:2380, http://0.0.0.0:2380, false"
     })
-    void a_member_must_not_leave_its_listed_url(
-            String listed, String before, String after, boolean blocked) {
+    void a_member_must_not_leave_its_listed_url(String listed, String before, String after, boolean blocked) {
         ListedMember member = new ListedMember(1, "etcd1", List.of(listed), List.of(), false);
         assertThat(PeerUrlCheck.problem(member, before, after).isPresent()).isEqualTo(blocked);
     }

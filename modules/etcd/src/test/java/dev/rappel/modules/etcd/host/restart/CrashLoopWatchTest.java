@@ -26,29 +26,23 @@ final class CrashLoopWatchTest {
                         "SubState=auto-restart\nExecMainStartTimestampMonotonic=" + start + "\n");
                 watch.check(host);
             }
-            Files.writeString(
-                    directory.resolve("state"),
-                    "SubState=auto-restart\nExecMainStartTimestampMonotonic=3\n");
+            Files.writeString(directory.resolve("state"), "SubState=auto-restart\nExecMainStartTimestampMonotonic=3\n");
             assertThatExceptionOfType(Failure.class)
                     .isThrownBy(() -> watch.check(host))
-                    .satisfies(failure ->
-                            assertThat(failure.why())
-                                    .isEqualTo("it keeps crashing: panic: no such device"));
+                    .satisfies(
+                            failure -> assertThat(failure.why()).isEqualTo("it keeps crashing: panic: no such device"));
         }
     }
 
     @Test
-    void a_failed_unit_is_reported_unless_a_start_is_queued(@TempDir Path directory)
-            throws Exception {
+    void a_failed_unit_is_reported_unless_a_start_is_queued(@TempDir Path directory) throws Exception {
         try (UnitHere host = new UnitHere(directory, Map.of())) {
             host.programs(JOURNAL + "\nsystemctl() { echo SubState=failed; echo Job=7; }");
             watch.check(host);
             host.programs(JOURNAL + "\nsystemctl() { echo SubState=failed; echo Job=; }");
             assertThatExceptionOfType(Failure.class)
                     .isThrownBy(() -> watch.check(host))
-                    .satisfies(failure ->
-                            assertThat(failure.why())
-                                    .contains("does not restart it", "no such device"));
+                    .satisfies(failure -> assertThat(failure.why()).contains("does not restart it", "no such device"));
         }
     }
 }

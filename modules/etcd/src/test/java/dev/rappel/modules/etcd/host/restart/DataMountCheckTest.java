@@ -2,10 +2,10 @@ package dev.rappel.modules.etcd.host.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.UnitHere;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DataMountCheckTest {
-    @TempDir Path temporary;
+    @TempDir
+    Path temporary;
+
     private Path data;
 
     @BeforeEach
@@ -25,18 +27,10 @@ final class DataMountCheckTest {
 
     @Test
     void data_in_memory_is_refused_whatever_the_operator_assumes() throws Exception {
-        assertThat(
-                        DataMountCheck.problem(
-                                new LocalHost(),
-                                TestMember.of("data - 0 20480 open /dev/shm"),
-                                true))
-                .hasValueSatisfying(loss ->
-                        assertThat(loss.what()).contains("in memory (/dev/shm)", "gone after"));
-        assertThat(
-                        DataMountCheck.problem(
-                                new LocalHost(),
-                                TestMember.of("data - 0 0 - /dev/shm", "data - 0 1 open /etc"),
-                                false))
+        assertThat(DataMountCheck.problem(new LocalHost(), TestMember.of("data - 0 20480 open /dev/shm"), true))
+                .hasValueSatisfying(loss -> assertThat(loss.what()).contains("in memory (/dev/shm)", "gone after"));
+        assertThat(DataMountCheck.problem(
+                        new LocalHost(), TestMember.of("data - 0 0 - /dev/shm", "data - 0 1 open /etc"), false))
                 .isEmpty();
     }
 
@@ -48,37 +42,33 @@ final class DataMountCheckTest {
         assertThat(problem(disk, "/other", "defaults", true)).isEmpty();
         assertThat(problem(disk, disk.toString(), "defaults", false)).isEmpty();
         assertThat(problem(disk, disk.toString(), "noauto", false)).contains("neither");
-        assertThat(problem(disk, disk.toString(), "noauto,x-systemd.automount", false)).isEmpty();
+        assertThat(problem(disk, disk.toString(), "noauto,x-systemd.automount", false))
+                .isEmpty();
     }
 
     @Test
     void a_pending_mount_would_hide_the_data() throws Exception {
-        assertThat(problem(Path.of("/"), data.toString(), "defaults", false))
-                .contains("mounts " + data + " over it");
+        assertThat(problem(Path.of("/"), data.toString(), "defaults", false)).contains("mounts " + data + " over it");
     }
 
     /** The data is on {@code mounted}, and fstab has one entry. */
-    private String problem(Path mounted, String inFstab, String options, boolean assumeMounted)
-            throws Exception {
+    private String problem(Path mounted, String inFstab, String options, boolean assumeMounted) throws Exception {
         try (UnitHere host = new UnitHere(Files.createTempDirectory(temporary, "host"), Map.of())) {
-            host.programs(
-                    """
-                    systemctl() { :; }
-                    stat() { echo ext4; }
-                    PATH=%4$s:$PATH
-                    findmnt() {
-                      case "$*" in
-                      '--fstab '*' OPTIONS --mountpoint %2$s') echo %3$s ;;
-                      '--fstab '*' SOURCE --mountpoint %2$s') echo /dev/data ;;
-                      --fstab*) return 1 ;;
-                      *TARGET*) echo %1$s ;;
-                      *FSTYPE*) echo ext4 ;;
-                      esac
-                    }
-                    """
-                            .formatted(mounted, inFstab, options, notAContainer()));
-            return DataMountCheck.problem(
-                            host, TestMember.of("data - 0 1 open " + data), assumeMounted)
+            host.programs("""
+                systemctl() { :; }
+                stat() { echo ext4; }
+                PATH=%4$s:$PATH
+                findmnt() {
+                  case "$*" in
+                  '--fstab '*' OPTIONS --mountpoint %2$s') echo %3$s ;;
+                  '--fstab '*' SOURCE --mountpoint %2$s') echo /dev/data ;;
+                  --fstab*) return 1 ;;
+                  *TARGET*) echo %1$s ;;
+                  *FSTYPE*) echo ext4 ;;
+                  esac
+                }
+                """.formatted(mounted, inFstab, options, notAContainer()));
+            return DataMountCheck.problem(host, TestMember.of("data - 0 1 open " + data), assumeMounted)
                     .map(HostProblem::what)
                     .orElse("");
         }

@@ -19,34 +19,25 @@ import org.junit.jupiter.api.Test;
 final class MemberStopModuleTest {
     private static final ModuleCall<MemberStopArguments> STOP =
             ModuleCall.of(new MemberStopArguments(Optional.empty(), MemberAccess.DEFAULTS));
-    private static final ModuleCall<MemberRestartArguments> START =
-            ModuleCall.of(
-                    new MemberRestartArguments(
-                            Optional.empty(),
-                            false,
-                            false,
-                            Optional.empty(),
-                            Optional.empty(),
-                            MemberAccess.DEFAULTS));
+    private static final ModuleCall<MemberRestartArguments> START = ModuleCall.of(new MemberRestartArguments(
+            Optional.empty(), false, false, Optional.empty(), Optional.empty(), MemberAccess.DEFAULTS));
     private static final Disruption.Unit UNIT = new Disruption.Unit("etcd.service");
-    private static final DiscoveredMember RUNNING =
-            TestMember.of(
-                    "show Id=etcd.service",
-                    "show ActiveState=active",
-                    "show SubState=running",
-                    "program etcd 00 3.7.1 - /bin/etcd",
-                    "pid 7",
-                    "exe_sha 00",
-                    "exe_version 3.7.1",
-                    "cwd /",
-                    "cmdline /bin/etcd");
+    private static final DiscoveredMember RUNNING = TestMember.of(
+            "show Id=etcd.service",
+            "show ActiveState=active",
+            "show SubState=running",
+            "program etcd 00 3.7.1 - /bin/etcd",
+            "pid 7",
+            "exe_sha 00",
+            "exe_version 3.7.1",
+            "cwd /",
+            "cmdline /bin/etcd");
 
     private final MemberStopModule stop = new MemberStopModule(BinaryVersionCache.none());
     private final MemberRestartModule start = new MemberRestartModule(BinaryVersionCache.none());
 
     private Change<MemberStopModule.State> planStop(DiscoveredMember member, Act... earlier) {
-        return stop.diff(
-                stop.predict(MemberStopModule.state(member), STOP, List.of(earlier)), STOP);
+        return stop.diff(stop.predict(MemberStopModule.state(member), STOP, List.of(earlier)), STOP);
     }
 
     private Change<RestartNeed> planStart(DiscoveredMember member, Act... earlier) {
@@ -60,8 +51,7 @@ final class MemberStopModuleTest {
     @Test
     void a_running_member_is_stopped_once_and_stays_down() {
         Act stopped = act(planStop(RUNNING));
-        assertThat(stopped.effects(Disruption.class))
-                .containsExactly(new Disruption(UNIT, Disruption.Extent.LASTING));
+        assertThat(stopped.effects(Disruption.class)).containsExactly(new Disruption(UNIT, Disruption.Extent.LASTING));
         assertThat(planStop(RUNNING, stopped)).isInstanceOf(Change.None.class);
         assertThat(planStop(RUNNING.stopped())).isInstanceOf(Change.None.class);
     }
@@ -76,9 +66,8 @@ final class MemberStopModuleTest {
 
     @Test
     void a_planned_start_by_any_module_is_predicted() {
-        Act started =
-                Act.quiet(Act.Kind.CHANGE, "etcd.service", "start")
-                        .declaring(List.of(new PlannedUnitState("etcd.service", true)));
+        Act started = Act.quiet(Act.Kind.CHANGE, "etcd.service", "start")
+                .declaring(List.of(new PlannedUnitState("etcd.service", true)));
         assertThat(planStart(RUNNING.stopped(), started)).isInstanceOf(Change.None.class);
         assertThat(planStop(RUNNING.stopped(), started)).isInstanceOf(Change.Some.class);
     }
@@ -86,9 +75,7 @@ final class MemberStopModuleTest {
     @Test
     void a_static_pod_is_refused_with_a_remedy() {
         DiscoveredMember pod =
-                TestMember.of(
-                        "show ActiveState=active",
-                        TestMember.text("manifest", "/etcd.yaml", "kind: Pod\n"));
+                TestMember.of("show ActiveState=active", TestMember.text("manifest", "/etcd.yaml", "kind: Pod\n"));
         assertThat(planStop(pod))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
@@ -15,6 +14,7 @@ import dev.rappel.modules.etcd.host.TestCertificate;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.tls.PemReader;
+import dev.rappel.testkit.LocalHost;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -45,8 +45,7 @@ final class PeerConnectionsTest {
     private final ServerSocket third = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
     private final Set<String> cannotCall = ConcurrentHashMap.newKeySet();
     private final Set<ServerSocket> refusing = ConcurrentHashMap.newKeySet();
-    private final HostAccess host =
-            host("h1", List.of(host("h2", List.of()), host("h3", List.of())));
+    private final HostAccess host = host("h1", List.of(host("h2", List.of()), host("h3", List.of())));
 
     PeerConnectionsTest() throws IOException {}
 
@@ -78,8 +77,7 @@ final class PeerConnectionsTest {
     void a_direction_that_was_broken_before_is_ignored() throws Exception {
         refusing.add(first);
         PeerConnections peers = working(host);
-        assertThatCode(() -> peers.verify(host, Duration.ZERO, () -> state(2)))
-                .doesNotThrowAnyException();
+        assertThatCode(() -> peers.verify(host, Duration.ZERO, () -> state(2))).doesNotThrowAnyException();
         assertThat(failure(PeerConnections.all(host, MemberAccess.DEFAULTS, state(2)), host))
                 .startsWith("h2 → h1");
     }
@@ -88,8 +86,7 @@ final class PeerConnectionsTest {
     void a_peer_that_has_died_meanwhile_is_ignored() throws Exception {
         PeerConnections peers = working(host);
         refusing.add(second);
-        assertThatCode(() -> peers.verify(host, Duration.ZERO, () -> state(1)))
-                .doesNotThrowAnyException();
+        assertThatCode(() -> peers.verify(host, Duration.ZERO, () -> state(1))).doesNotThrowAnyException();
     }
 
     @Test
@@ -103,28 +100,19 @@ final class PeerConnectionsTest {
     @Test
     void a_connection_that_is_closed_after_the_tls_handshake_is_a_refusal() throws Exception {
         TestCertificate certificate = TestCertificate.endingIn(Duration.ofDays(1));
-        PemReader both =
-                new PemReader(
-                        "both.pem",
-                        certificate.key() + certificate.certificate() + certificate.key());
+        PemReader both = new PemReader("both.pem", certificate.key() + certificate.certificate() + certificate.key());
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry(
-                "peer",
-                both.privateKey(),
-                new char[0],
-                both.certificates().toArray(X509Certificate[]::new));
-        KeyManagerFactory keys =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+                "peer", both.privateKey(), new char[0], both.certificates().toArray(X509Certificate[]::new));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
         try (ServerSocket tls =
-                context.getServerSocketFactory()
-                        .createServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
+                context.getServerSocketFactory().createServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
             serve(tls);
-            PeerHandshake handshake =
-                    new PeerHandshake(both.certificates(), both.privateKey(), List.of());
+            PeerHandshake handshake = new PeerHandshake(both.certificates(), both.privateKey(), List.of());
             ListedMember peer = listed(2, "https", tls);
             assertThat(handshake.with(host, peer)).isEmpty();
             refusing.add(tls);
@@ -165,9 +153,7 @@ final class PeerConnectionsTest {
     }
 
     private List<String> isolatedPeers(HostAccess on) throws Exception {
-        return PeerConnections.working(on, MemberAccess.DEFAULTS, state(3))
-                .isolatedPeers(on)
-                .stream()
+        return PeerConnections.working(on, MemberAccess.DEFAULTS, state(3)).isolatedPeers(on).stream()
                 .map(ClusterProblem::seen)
                 .toList();
     }
@@ -185,70 +171,55 @@ final class PeerConnectionsTest {
 
     private ClusterState state(int answering) {
         List<ListedMember> members =
-                List.of(
-                        listed(1, "http", first),
-                        listed(2, "http", second),
-                        listed(3, "http", third));
+                List.of(listed(1, "http", first), listed(2, "http", second), listed(3, "http", third));
         return new ClusterState(
                 members.stream()
                         .limit(answering)
-                        .<MemberReport>map(member ->
-                                new MemberReport.Answered(
-                                        member.name(),
-                                        new MemberStatus(
-                                                member.id(),
-                                                9,
-                                                "3.6.14",
-                                                1,
-                                                1,
-                                                1,
-                                                1,
-                                                1,
-                                                1,
-                                                1,
-                                                false,
-                                                List.of(),
-                                                Optional.empty(),
-                                                Optional.empty()),
-                                        "3.6.0",
-                                        members,
+                        .<MemberReport>map(member -> new MemberReport.Answered(
+                                member.name(),
+                                new MemberStatus(
+                                        member.id(),
+                                        9,
+                                        "3.6.14",
+                                        1,
+                                        1,
+                                        1,
+                                        1,
+                                        1,
+                                        1,
+                                        1,
+                                        false,
                                         List.of(),
-                                        Optional.empty()))
+                                        Optional.empty(),
+                                        Optional.empty()),
+                                "3.6.0",
+                                members,
+                                List.of(),
+                                Optional.empty()))
                         .toList(),
                 Map.of());
     }
 
     private static ListedMember listed(int id, String scheme, ServerSocket listener) {
         return new ListedMember(
-                id,
-                "h" + id,
-                List.of(scheme + "://127.0.0.1:" + listener.getLocalPort()),
-                List.of(),
-                false);
+                id, "h" + id, List.of(scheme + "://127.0.0.1:" + listener.getLocalPort()), List.of(), false);
     }
 
     private void serve(ServerSocket listener) {
-        Thread.ofVirtual()
-                .start(() -> {
-                    while (!listener.isClosed()) {
-                        try (Socket socket = listener.accept()) {
-                            var _ =
-                                    new BufferedReader(
-                                                    new InputStreamReader(
-                                                            socket.getInputStream(),
-                                                            StandardCharsets.US_ASCII))
-                                            .readLine();
-                            if (!refusing.contains(listener)) {
-                                socket.getOutputStream()
-                                        .write(
-                                                "HTTP/1.1 200 OK\r\n\r\n"
-                                                        .getBytes(StandardCharsets.US_ASCII));
-                            }
-                        } catch (IOException closed) {
-                            // The probe or the test has ended.
-                        }
+        Thread.ofVirtual().start(() -> {
+            while (!listener.isClosed()) {
+                try (Socket socket = listener.accept()) {
+                    var _ = new BufferedReader(
+                                    new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                            .readLine();
+                    if (!refusing.contains(listener)) {
+                        socket.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                     }
-                });
+                } catch (IOException closed) {
+                    // The probe or the test has ended.
+                }
+            }
+        });
     }
 
     private HostAccess host(String name, List<HostAccess> others) {

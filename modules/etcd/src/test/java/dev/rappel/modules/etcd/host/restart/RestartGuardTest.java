@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.host.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.GuardVerdict;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.Otherwise;
 import dev.rappel.modules.etcd.Trace34;
 import dev.rappel.modules.etcd.Trace34.Moment;
@@ -13,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.testkit.LocalHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -27,45 +27,35 @@ final class RestartGuardTest {
             Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
 
     private final List<String> waits = new ArrayList<>();
-    private final LocalHost second =
-            new LocalHost() {
-                @Override
-                public String name() {
-                    return "h2";
-                }
+    private final LocalHost second = new LocalHost() {
+        @Override
+        public String name() {
+            return "h2";
+        }
 
-                @Override
-                public void reportProgress(String what) {
-                    waits.add(what);
-                }
+        @Override
+        public void reportProgress(String what) {
+            waits.add(what);
+        }
 
-                @Override
-                public void pause(Duration time) {}
-            };
+        @Override
+        public void pause(Duration time) {}
+    };
 
     private GuardVerdict asked(Duration quorumTimeout, ClusterState... seen) throws Exception {
         return asked(quorumTimeout, Optional.empty(), seen);
     }
 
-    private GuardVerdict asked(
-            Duration quorumTimeout, Optional<String> alarms, ClusterState... seen)
-            throws Exception {
-        MemberRestartArguments args =
-                new MemberRestartArguments(
-                        Optional.empty(),
-                        false,
-                        false,
-                        Optional.of(quorumTimeout),
-                        alarms,
-                        MemberAccess.DEFAULTS);
+    private GuardVerdict asked(Duration quorumTimeout, Optional<String> alarms, ClusterState... seen) throws Exception {
+        MemberRestartArguments args = new MemberRestartArguments(
+                Optional.empty(), false, false, Optional.of(quorumTimeout), alarms, MemberAccess.DEFAULTS);
         Iterator<ClusterState> looks = List.of(seen).iterator();
         return RestartGuard.of(args, Optional.empty()).ask(second, looks::next);
     }
 
     @Test
     void a_member_that_comes_back_in_time_is_waited_for() throws Exception {
-        assertThat(asked(Duration.ofMinutes(2), ONE_AWAY, ONE_AWAY, WELL))
-                .isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(asked(Duration.ofMinutes(2), ONE_AWAY, ONE_AWAY, WELL)).isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(waits).hasSize(2).allMatch(w -> w.contains("/120s") && w.endsWith("h1"));
     }
 
@@ -91,27 +81,22 @@ final class RestartGuardTest {
     }
 
     @Test
-    void one_that_leads_again_hands_over_first_unless_something_else_forbids_the_restart()
-            throws Exception {
+    void one_that_leads_again_hands_over_first_unless_something_else_forbids_the_restart() throws Exception {
         MemberReport.Answered self = WELL.on("h2").orElseThrow();
         MemberStatus leads = Otherwise.status(self.status(), self.status().id(), false);
         ClusterState led = with(WELL, self, leads, List.of());
         assertThat(asked(Duration.ZERO, led))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
-                        denied ->
-                                assertThat(denied.remedy())
-                                        .hasValueSatisfying(LeadershipTransfer::is));
+                        denied -> assertThat(denied.remedy()).hasValueSatisfying(LeadershipTransfer::is));
 
         MemberAlarm full = new MemberAlarm(self.status().id(), "NOSPACE");
         ClusterState alarmed = with(WELL, self, leads, List.of(full));
         assertThat(asked(Duration.ZERO, Optional.of(""), alarmed))
-                .isInstanceOfSatisfying(
-                        GuardVerdict.Denied.class,
-                        denied -> {
-                            assertThat(denied.why()).isEqualTo("h2: alarm NOSPACE");
-                            assertThat(denied.remedy()).isEmpty();
-                        });
+                .isInstanceOfSatisfying(GuardVerdict.Denied.class, denied -> {
+                    assertThat(denied.why()).isEqualTo("h2: alarm NOSPACE");
+                    assertThat(denied.remedy()).isEmpty();
+                });
     }
 
     private static ClusterState with(MemberReport.Answered one, MemberAlarm alarm) {
@@ -119,20 +104,12 @@ final class RestartGuardTest {
     }
 
     private static ClusterState with(
-            ClusterState state,
-            MemberReport.Answered one,
-            MemberStatus status,
-            List<MemberAlarm> alarms) {
+            ClusterState state, MemberReport.Answered one, MemberStatus status, List<MemberAlarm> alarms) {
         List<MemberReport> seen = new ArrayList<>(state.reports());
         seen.set(
                 seen.indexOf(one),
                 new MemberReport.Answered(
-                        one.host(),
-                        status,
-                        one.clusterVersion(),
-                        one.members(),
-                        alarms,
-                        one.readFailure()));
+                        one.host(), status, one.clusterVersion(), one.members(), alarms, one.readFailure()));
         return new ClusterState(seen, state.units());
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.testkit.LocalHost;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,20 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RevocationListCheckTest {
-    private final byte[] der =
-            new X509v2CRLBuilder(new X500Name("CN=ca"), Date.from(Instant.now()))
-                    .build(
-                            new JcaContentSignerBuilder("SHA256withECDSA")
-                                    .build(
-                                            KeyPairGenerator.getInstance("EC")
-                                                    .generateKeyPair()
-                                                    .getPrivate()))
-                    .getEncoded();
-    private final byte[] pem =
-            ("-----BEGIN X509 CRL-----\n"
-                            + Base64.getMimeEncoder().encodeToString(der)
-                            + "\n-----END X509 CRL-----\n")
-                    .getBytes(StandardCharsets.US_ASCII);
+    private final byte[] der = new X509v2CRLBuilder(new X500Name("CN=ca"), Date.from(Instant.now()))
+            .build(new JcaContentSignerBuilder("SHA256withECDSA")
+                    .build(KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate()))
+            .getEncoded();
+    private final byte[] pem = ("-----BEGIN X509 CRL-----\n"
+                    + Base64.getMimeEncoder().encodeToString(der)
+                    + "\n-----END X509 CRL-----\n")
+            .getBytes(StandardCharsets.US_ASCII);
 
     RevocationListCheckTest() throws Exception {}
 
@@ -51,26 +45,20 @@ final class RevocationListCheckTest {
     @Test
     void the_printed_command_converts_the_file(@TempDir Path directory) throws Exception {
         LocalHost host = new LocalHost();
-        assumeTrue(
-                host.run(ScriptFactory.reading("command -v openssl")).ok(),
-                "no openssl on the PATH");
+        assumeTrue(host.run(ScriptFactory.reading("command -v openssl")).ok(), "no openssl on the PATH");
         Path file = Files.write(directory.resolve("peer.crl"), pem);
-        String help =
-                RevocationListCheck.problem(
-                                "peer-crl-file", file.toString(), pem, new MinorVersion(3, 6))
-                        .orElseThrow()
-                        .help();
+        String help = RevocationListCheck.problem("peer-crl-file", file.toString(), pem, new MinorVersion(3, 6))
+                .orElseThrow()
+                .help();
 
-        ScriptResult converted =
-                host.run(ScriptFactory.reading(help.substring(help.indexOf("openssl crl"))));
+        ScriptResult converted = host.run(ScriptFactory.reading(help.substring(help.indexOf("openssl crl"))));
 
         assertThat(converted.ok()).as(converted.err()).isTrue();
         assertThat(file).hasBinaryContent(der);
     }
 
     private static String problem(byte[] content, int minor) {
-        return RevocationListCheck.problem(
-                        "peer-crl-file", "/crl", content, new MinorVersion(3, minor))
+        return RevocationListCheck.problem("peer-crl-file", "/crl", content, new MinorVersion(3, minor))
                 .map(HostProblem::what)
                 .orElse("");
     }

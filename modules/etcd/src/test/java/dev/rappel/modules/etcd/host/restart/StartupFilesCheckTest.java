@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.modules.etcd.UnitHere;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestCertificate;
@@ -13,6 +12,7 @@ import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.testkit.LocalHost;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The files and places that a member needs when it is started again. */
 final class StartupFilesCheckTest {
     @Test
-    void a_key_that_is_closed_to_the_member_and_a_certificate_that_ran_out_are_told(
-            @TempDir Path temporary) throws Exception {
+    void a_key_that_is_closed_to_the_member_and_a_certificate_that_ran_out_are_told(@TempDir Path temporary)
+            throws Exception {
         Path folder = temporary.toRealPath();
         Files.writeString(folder.resolve("peer.pem"), old().certificate());
         assertThat(findings(folder, " --peer-cert-file=peer.pem --peer-key-file=peer.key"))
@@ -38,8 +38,7 @@ final class StartupFilesCheckTest {
     }
 
     @Test
-    void a_key_of_another_certificate_and_an_authority_that_ran_out_are_told(
-            @TempDir Path temporary) throws Exception {
+    void a_key_of_another_certificate_and_an_authority_that_ran_out_are_told(@TempDir Path temporary) throws Exception {
         Path folder = temporary.toRealPath();
         TestCertificate good = TestCertificate.endingIn(Duration.ofDays(1));
         Files.writeString(folder.resolve("peer.pem"), good.certificate());
@@ -60,84 +59,67 @@ final class StartupFilesCheckTest {
     }
 
     @Test
-    void a_member_that_calls_others_with_a_certificate_of_its_own_needs_that_too(
-            @TempDir Path temporary) throws Exception {
+    void a_member_that_calls_others_with_a_certificate_of_its_own_needs_that_too(@TempDir Path temporary)
+            throws Exception {
         Path folder = temporary.toRealPath();
         TestCertificate good = TestCertificate.endingIn(Duration.ofDays(1));
         Files.writeString(folder.resolve("peer.pem"), good.certificate());
         Files.writeString(folder.resolve("peer.key"), good.key());
         Files.writeString(folder.resolve("call.pem"), old().certificate());
         Files.writeString(folder.resolve("call.key"), good.key());
-        assertThat(
-                        findings(
-                                folder,
-                                " --peer-cert-file=peer.pem --peer-key-file=peer.key"
-                                        + " --peer-client-cert-file=call.pem"
-                                        + " --peer-client-key-file=call.key"))
+        assertThat(findings(
+                        folder,
+                        " --peer-cert-file=peer.pem --peer-key-file=peer.key"
+                                + " --peer-client-cert-file=call.pem"
+                                + " --peer-client-key-file=call.key"))
                 .satisfiesExactly(
                         date -> assertThat(date).contains("call.pem expired on"),
                         key -> assertThat(key).contains("call.key is not the key of"));
     }
 
     @Test
-    void addresses_of_another_host_and_of_another_program_are_told(@TempDir Path temporary)
-            throws Exception {
+    void addresses_of_another_host_and_of_another_program_are_told(@TempDir Path temporary) throws Exception {
         Script tools = Script.of("command -v ip && command -v ss", Duration.ofSeconds(9));
         assumeTrue(new LocalHost().run(tools).ok(), "iproute2 is not here");
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String urls =
-                    "http://127.0.0.1:1,http://[::]:2,unix://a:4,http://198.51.100.7:5,http://0.0.0.0:"
-                            + other.getLocalPort();
-            assertThat(
-                            findings(
-                                    temporary.toRealPath(),
-                                    " --advertise-client-urls=http://a:1 --listen-client-urls="
-                                            + urls))
+            String urls = "http://127.0.0.1:1,http://[::]:2,unix://a:4,http://198.51.100.7:5,http://0.0.0.0:"
+                    + other.getLocalPort();
+            assertThat(findings(
+                            temporary.toRealPath(), " --advertise-client-urls=http://a:1 --listen-client-urls=" + urls))
                     .satisfiesExactly(
                             why -> assertThat(why).contains("listen on 198.51.100.7, which is not"),
-                            why ->
-                                    assertThat(why)
-                                            .contains(
-                                                    "port "
-                                                            + other.getLocalPort()
-                                                            + ", where java"));
+                            why -> assertThat(why).contains("port " + other.getLocalPort() + ", where java"));
         }
     }
 
     /** Without the whole of iproute2, or its rights, nobody knows. */
     @Test
     void an_address_that_cannot_be_looked_up_is_not_told(@TempDir Path temporary) throws Exception {
-        String flags =
-                " --advertise-client-urls=http://a:1 --listen-client-urls=http://198.51.100.7:5";
-        assertThat(findings(temporary.toRealPath(), flags, "ip() { return 1; }")).isEmpty();
+        String flags = " --advertise-client-urls=http://a:1 --listen-client-urls=http://198.51.100.7:5";
+        assertThat(findings(temporary.toRealPath(), flags, "ip() { return 1; }"))
+                .isEmpty();
     }
 
     /** Those with four bytes in the form of IPv6, and all ways to write that all are meant. */
     @Test
     void addresses_in_other_words_are_the_hosts(@TempDir Path temporary) throws Exception {
         String urls = "http://[::ffff:127.0.0.1]:1,http://[::0]:2,http://[0:0:0:0:0:0:0:0]:3";
-        assertThat(
-                        findings(
-                                temporary.toRealPath(),
-                                " --advertise-client-urls=http://a:1 --listen-client-urls=" + urls))
+        assertThat(findings(temporary.toRealPath(), " --advertise-client-urls=http://a:1 --listen-client-urls=" + urls))
                 .isEmpty();
     }
 
     /** Sockets for IPv4 alone and for IPv6 alone do not meet. */
     @Test
-    void a_listener_of_the_other_protocol_is_in_nobodys_way(@TempDir Path temporary)
-            throws Exception {
+    void a_listener_of_the_other_protocol_is_in_nobodys_way(@TempDir Path temporary) throws Exception {
         String flags =
-                " --advertise-client-urls=http://a:1"
-                        + " --listen-client-urls=http://127.0.0.1:5,http://[::1]:6";
-        String ss =
-                """
-                ss() {
-                  echo 'LISTEN 0 9 %s:5 *:* users:(("haproxy",pid=1,fd=3))'
-                  echo 'LISTEN 0 9 %s:6 *:* users:(("haproxy",pid=1,fd=4))'
-                }
-                ip() { echo "local $3"; }
-                """;
+                " --advertise-client-urls=http://a:1" + " --listen-client-urls=http://127.0.0.1:5,http://[::1]:6";
+        String ss = """
+            ss() {
+              echo 'LISTEN 0 9 %s:5 *:* users:(("haproxy",pid=1,fd=3))'
+              echo 'LISTEN 0 9 %s:6 *:* users:(("haproxy",pid=1,fd=4))'
+            }
+            ip() { echo "local $3"; }
+            """;
         assertThat(findings(temporary.toRealPath(), flags, ss.formatted("[::]", "0.0.0.0")))
                 .isEmpty();
         assertThat(findings(temporary.toRealPath(), flags, ss.formatted("0.0.0.0", "[::]")))
@@ -146,34 +128,32 @@ final class StartupFilesCheckTest {
 
     /** An etcd that finds no log begins anew, or does not start at all. */
     @Test
-    void a_member_whose_log_would_be_looked_for_elsewhere_is_told(@TempDir Path temporary)
-            throws Exception {
+    void a_member_whose_log_would_be_looked_for_elsewhere_is_told(@TempDir Path temporary) throws Exception {
         Path folder = temporary.toRealPath();
         Files.createDirectories(folder.resolve("data/member/wal"));
         Files.createDirectories(folder.resolve("fast"));
         Files.createFile(folder.resolve("data/member/wal/0-0.wal"));
         Files.createSymbolicLink(folder.resolve("link"), folder.resolve("data/member/wal"));
         try (UnitHere host = new UnitHere(folder, Map.of())) {
-            Process member =
-                    new ProcessBuilder(
-                                    folder + "/bin/etcd",
-                                    "-c",
-                                    "exec 3< data/member/wal/0-0.wal; echo; read _",
-                                    "--data-dir=data")
-                            .directory(folder.toFile())
-                            .start();
+            Process member = new ProcessBuilder(
+                            folder + "/bin/etcd",
+                            "-c",
+                            "exec 3< data/member/wal/0-0.wal; echo; read _",
+                            "--data-dir=data")
+                    .directory(folder.toFile())
+                    .start();
             var _ = member.getInputStream().read();
             host.wraps(member);
             assertThat(findings(host, folder, " --data-dir=data --wal-dir=fast"))
                     .singleElement()
-                    .satisfies(why ->
-                            assertThat(why)
-                                    .contains(
-                                            "WAL is in " + folder + "/data/member/wal",
-                                            "without it, in " + folder + "/fast"));
-            assertThat(findings(host, folder, " --data-dir=data --wal-dir=link")).isEmpty();
+                    .satisfies(why -> assertThat(why)
+                            .contains(
+                                    "WAL is in " + folder + "/data/member/wal", "without it, in " + folder + "/fast"));
+            assertThat(findings(host, folder, " --data-dir=data --wal-dir=link"))
+                    .isEmpty();
             Files.writeString(folder.resolve("etcd.yml"), "data-dir: data\nwal-dir: null\n");
-            assertThat(findings(host, folder, " --config-file=" + folder + "/etcd.yml")).isEmpty();
+            assertThat(findings(host, folder, " --config-file=" + folder + "/etcd.yml"))
+                    .isEmpty();
             member.destroyForcibly();
         }
     }
@@ -186,8 +166,7 @@ final class StartupFilesCheckTest {
         return findings(folder, flags, "");
     }
 
-    private static List<String> findings(Path folder, String flags, String programs)
-            throws Exception {
+    private static List<String> findings(Path folder, String flags, String programs) throws Exception {
         Files.deleteIfExists(folder.resolve("bin/etcd"));
         try (UnitHere host = new UnitHere(folder, Map.of())) {
             host.programs(programs);
@@ -195,28 +174,21 @@ final class StartupFilesCheckTest {
         }
     }
 
-    private static List<String> findings(UnitHere host, Path folder, String flags)
-            throws Exception {
+    private static List<String> findings(UnitHere host, Path folder, String flags) throws Exception {
         Path unit = folder.resolve("etcd.service");
         Files.writeString(unit, "[Service]\nExecStart=" + folder + "/bin/etcd" + flags + "\n");
-        host.reportProgress(
-                "LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + folder);
+        host.reportProgress("LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + folder);
         MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
         DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.ask("etcd")));
-        DiscoveredMember member =
-                shown.withPrograms(
-                        Map.of(
-                                "etcd",
-                                new DiscoveredMember.Program(
-                                        folder + "/bin/etcd",
-                                        "00",
-                                        VersionNumber.parse("3.7.1"),
-                                        List.of())),
-                        Map.of());
+        DiscoveredMember member = shown.withPrograms(
+                Map.of(
+                        "etcd",
+                        new DiscoveredMember.Program(
+                                folder + "/bin/etcd", "00", VersionNumber.parse("3.7.1"), List.of())),
+                Map.of());
         return Stream.concat(
                         StartupPlacesCheck.findings(host, member).stream(),
-                        StartupFilesCheck.findings(host, member, _ -> MemberAccess.DEFAULTS)
-                                .stream())
+                        StartupFilesCheck.findings(host, member, _ -> MemberAccess.DEFAULTS).stream())
                 .map(HostProblem::what)
                 .toList();
     }
