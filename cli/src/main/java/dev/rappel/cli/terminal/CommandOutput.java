@@ -56,7 +56,7 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
                 + " of "
                 + hosts
                 + (hosts == 1 ? " host" : " hosts")
-                + " unreachable; "
+                + " cannot be used; "
                 + (continues ? "continuing with the rest" : "nothing was changed"));
         err.flush();
     }

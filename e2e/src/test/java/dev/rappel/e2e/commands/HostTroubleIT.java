@@ -127,7 +127,7 @@ final class HostTroubleIT {
                 .contains("cannot connect to host2 (ops@" + address + ":22)")
                 .contains("its host key has changed")
                 .contains("ssh-keygen -R " + address + " -f " + known)
-                .contains("rappel: 1 of 3 hosts unreachable; nothing was changed")
+                .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed")
                 .doesNotContain("NASTY", "\tat ", "Exception");
         assertThat(line(result.err(), "received: ")).contains("SHA256:");
         assertThat(line(result.err(), "expected: ")).contains(fingerprint(Path.of(otherKey() + ".pub")));
@@ -159,7 +159,7 @@ final class HostTroubleIT {
         assertThat(result.err())
                 .contains("2 hosts: host2 host3")
                 .contains("ssh-keyscan -t ed25519 " + site.host("host3").address())
-                .contains("rappel: 2 of 3 hosts unreachable; nothing was changed");
+                .contains("rappel: 2 of 3 hosts cannot be used; nothing was changed");
         assertThat(count(result.err(), "its host key is unknown")).isEqualTo(2);
         nothingWasTouched();
     }
@@ -204,7 +204,7 @@ final class HostTroubleIT {
         assertThat(result.err())
                 .contains("cannot connect to host3 (ops@" + site.host("host3").address() + ":2299)")
                 .contains("connection refused: nothing is listening on port 2299")
-                .contains("rappel: 1 of 3 hosts unreachable; nothing was changed");
+                .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed");
         nothingWasTouched();
     }
 
@@ -218,7 +218,7 @@ final class HostTroubleIT {
                 site.rappel("run", "--yes", "spare.yml", "-i", "hosts.yml").run();
 
         assertThat(result.status()).as(result.err()).isZero();
-        assertThat(result.err()).contains("rappel: 1 of 3 hosts unreachable; continuing with the rest");
+        assertThat(result.err()).contains("rappel: 1 of 3 hosts cannot be used; continuing with the rest");
         assertThat(site.on("host2", "ls /srv")).contains("mark");
         assertThat(site.on("host3", "ls /srv")).isEmpty();
     }
@@ -258,7 +258,7 @@ final class HostTroubleIT {
                 .contains("3 hosts: host1 host2 host3")
                 .contains("host2: sudo does not allow ops to run as root")
                 .contains("-K or ansible_become_password")
-                .contains("rappel: 3 of 3 hosts unreachable; nothing was changed");
+                .contains("rappel: 3 of 3 hosts cannot be used; nothing was changed");
         assertThat(count(none.err(), "sudo requires a password, but none was given"))
                 .isEqualTo(1);
         assertThat(wrong.status()).as(wrong.err()).isEqualTo(7);
@@ -279,7 +279,7 @@ final class HostTroubleIT {
         assertThat(result.status()).as(result.err()).isEqualTo(7);
         assertThat(result.err())
                 .contains("host2: sudo does not allow ops to run as root")
-                .contains("rappel: 1 of 3 hosts unreachable; nothing was changed");
+                .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed");
         nothingWasTouched();
     }
 
