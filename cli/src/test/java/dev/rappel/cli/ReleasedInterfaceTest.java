@@ -70,10 +70,10 @@ final class ReleasedInterfaceTest {
         switch (type) {
             case ValueType.Simple simple -> offered.add(name + ": " + simple);
             case ValueType.Choice(List<String> words) -> words.forEach(word -> offered.add(name + ": " + word));
-            case ValueType.ListType(ValueType of) -> type(name + "[]", of);
+            case ValueType.Items(ValueType of) -> type(name + "[]", of);
             case ValueType.Table(ValueType of) -> type(name + ".*", of);
             case ValueType.Secret(ValueType of) -> type(name + " (secret)", of);
-            case ValueType.MapType fields -> fields.fields().forEach((field, of) -> type(name + "." + field, of));
+            case ValueType.Fields fields -> fields.fields().forEach((field, of) -> type(name + "." + field, of));
         }
     }
 

@@ -41,7 +41,7 @@ final class CelValueConverter {
                 }
                 yield word;
             }
-            case ValueType.ListType items -> {
+            case ValueType.Items items -> {
                 if (!(value instanceof Value.ListValue list)) {
                     throw typeMismatch(name, type);
                 }
@@ -50,7 +50,7 @@ final class CelValueConverter {
                 yield all;
             }
             case ValueType.Table table -> fields(name, value, type, _ -> table.of());
-            case ValueType.MapType fields ->
+            case ValueType.Fields fields ->
                 fields(
                         name,
                         value,
@@ -72,7 +72,7 @@ final class CelValueConverter {
     private static Object simple(String name, Value value, ValueType.Simple type) {
         return switch (type) {
             case TEXT, MODE, PATH -> text(name, value, type);
-            case INT -> {
+            case WHOLE -> {
                 if (value instanceof Value.Int whole) {
                     yield whole.number();
                 }
@@ -133,7 +133,7 @@ final class CelValueConverter {
             case VersionNumber version -> new CelVersion(version);
             case DataSize size -> new CelDataSize(size);
             case FileMode mode -> mode.written();
-            case Value.ListValue _ -> toCel(name, value, new ValueType.ListType(ValueType.Simple.ANY));
+            case Value.ListValue _ -> toCel(name, value, new ValueType.Items(ValueType.Simple.ANY));
             case Value.MapValue _ -> toCel(name, value, new ValueType.Table(ValueType.Simple.ANY));
             case Value.Nothing _ -> NullValue.NULL_VALUE;
             case Value.Secret secret -> untyped(name, secret.reveal());

@@ -107,9 +107,9 @@ final class ExpressionReader {
             case ValueType.Choice _ ->
                 result.equals(SimpleType.DYN) || result.name().equals("string");
             case ValueType.Secret secret -> fits(secret.of(), result);
-            case ValueType.ListType _ ->
+            case ValueType.Items _ ->
                 result.equals(SimpleType.DYN) || result.name().equals("list");
-            case ValueType.Table _, ValueType.MapType _ ->
+            case ValueType.Table _, ValueType.Fields _ ->
                 result.equals(SimpleType.DYN)
                         || result.name().equals("map")
                         || result.name().startsWith("@fields");

@@ -92,10 +92,10 @@ public record ModuleSpec<A extends Record>(
     }
 
     /** Returns the type of the registered result. */
-    public ValueType.MapType resultType() {
+    public ValueType.Fields resultType() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         EVERY_RESULT.forEach(f -> fields.put(f.name(), f.type()));
         result.forEach(f -> fields.put(f.name(), f.type()));
-        return new ValueType.MapType(fields, false);
+        return new ValueType.Fields(fields, false);
     }
 }

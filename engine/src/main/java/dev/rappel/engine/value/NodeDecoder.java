@@ -72,9 +72,9 @@ public final class NodeDecoder {
             return scalar(scalar, type, as);
         }
         return switch (type) {
-            case ValueType.ListType(ValueType of) -> items(node, DecodingTarget.of(of), path);
+            case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of), path);
             case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of), path);
-            case ValueType.MapType fields -> fields(node, fields, path);
+            case ValueType.Fields fields -> fields(node, fields, path);
             case ValueType.Secret(ValueType of) -> byType(node, of, as, path).map(Value.Secret::new);
             case ValueType.Simple.ANY -> any(node, path);
             case ValueType.Simple _, ValueType.Choice _ -> wrongKind(node, type);
@@ -137,7 +137,7 @@ public final class NodeDecoder {
     }
 
     private Optional<Value> items(YamlNode node, DecodingTarget of, String path) {
-        ValueType type = new ValueType.ListType(of.type());
+        ValueType type = new ValueType.Items(of.type());
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
         }
@@ -172,7 +172,7 @@ public final class NodeDecoder {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    private Optional<Value> fields(YamlNode node, ValueType.MapType type, String path) {
+    private Optional<Value> fields(YamlNode node, ValueType.Fields type, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
         }

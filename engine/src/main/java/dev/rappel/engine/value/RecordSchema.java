@@ -180,10 +180,10 @@ public final class RecordSchema<R extends Record> {
     }
 
     /** This record as a type that expressions and other records can refer to. */
-    public ValueType.MapType type() {
+    public ValueType.Fields type() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         components.values().forEach(c -> fields.put(c.name, c.type));
-        return new ValueType.MapType(fields, false);
+        return new ValueType.Fields(fields, false);
     }
 
     List<MutuallyExclusive> exclusiveGroups() {

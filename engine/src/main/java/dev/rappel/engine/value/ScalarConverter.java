@@ -38,7 +38,7 @@ sealed interface ScalarConverter {
             case ValueType.Simple simple -> simple(simple, text, scalar);
             case ValueType.Choice(List<String> words) -> choice(text, words, scalar.secret());
             case ValueType.Secret(ValueType of) -> of(scalar, of);
-            case ValueType.ListType _, ValueType.Table _, ValueType.MapType _ -> structure(text, type, scalar);
+            case ValueType.Items _, ValueType.Table _, ValueType.Fields _ -> structure(text, type, scalar);
         };
     }
 
@@ -47,7 +47,7 @@ sealed interface ScalarConverter {
             case TEXT, ANY -> new Done(new Value.Text(text));
             case PATH ->
                 text.isEmpty() || text.indexOf('\0') >= 0 ? wrong(type, scalar) : new Done(new Value.Text(text));
-            case INT ->
+            case WHOLE ->
                 YamlScalarRules.resolve(text) instanceof Value.Int number ? new Done(number) : wrong(type, scalar);
             case DECIMAL -> decimal(text, scalar);
             case BOOL -> bool(text, scalar);
@@ -183,7 +183,7 @@ sealed interface ScalarConverter {
 
     private static ScalarConverter structure(String text, ValueType type, YamlNode.Scalar scalar) {
         List<String> help = new ArrayList<>();
-        if (type instanceof ValueType.ListType(ValueType of) && !(of instanceof ValueType.MapType)) {
+        if (type instanceof ValueType.Items(ValueType of) && !(of instanceof ValueType.Fields)) {
             help.add(scalar.secret() ? "write a list: [ … ]" : "write a list: [" + UntypedDecoder.shorten(text) + "]");
         } else if (!scalar.secret() && text.matches("(?s)[A-Za-z_][A-Za-z0-9_.-]*:[^\\s/].*")) {
             help.add("a key needs a space after its `:`");

@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 public sealed interface ValueType {
     enum Simple implements ValueType {
         TEXT,
-        INT,
+        WHOLE,
         DECIMAL,
         BOOL,
         /** {@code 3.6.14}: dot-separated numbers, compared component by component. */
@@ -26,14 +26,14 @@ public sealed interface ValueType {
         ANY
     }
 
-    record ListType(ValueType of) implements ValueType {}
+    record Items(ValueType of) implements ValueType {}
 
     /** A mapping with arbitrary keys and values of one type. */
     record Table(ValueType of) implements ValueType {}
 
     /** A mapping with known fields. If open, it may have further fields of unknown type. */
-    record MapType(SequencedMap<String, ValueType> fields, boolean open) implements ValueType {
-        public MapType {
+    record Fields(SequencedMap<String, ValueType> fields, boolean open) implements ValueType {
+        public Fields {
             fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
         }
     }

@@ -99,17 +99,17 @@ public final class VariablesSetByTasks {
     private static ValueType inLoop(ValueType result) {
         var fields = new LinkedHashMap<String, ValueType>();
         ModuleSpec.EVERY_RESULT.forEach(f -> fields.put(f.name(), f.type()));
-        fields.put("results", new ValueType.ListType(withItem(result)));
-        return new ValueType.MapType(fields, false);
+        fields.put("results", new ValueType.Items(withItem(result)));
+        return new ValueType.Fields(fields, false);
     }
 
     private static ValueType withItem(ValueType result) {
-        if (!(result instanceof ValueType.MapType(var fields, boolean open))) {
+        if (!(result instanceof ValueType.Fields(var fields, boolean open))) {
             return result;
         }
         var all = new LinkedHashMap<String, ValueType>(fields);
         all.put(BuiltInNames.ITEM, ValueType.Simple.ANY);
-        return new ValueType.MapType(all, open);
+        return new ValueType.Fields(all, open);
     }
 
     private void put(YamlNode.Scalar name, ValueType type, int task) {

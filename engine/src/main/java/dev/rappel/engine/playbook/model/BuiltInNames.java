@@ -13,7 +13,7 @@ public final class BuiltInNames {
     /** The loop variable. */
     public static final String ITEM = "item";
 
-    private static final ValueType TEXTS = new ValueType.ListType(ValueType.Simple.TEXT);
+    private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
 
     private static final List<NameScope.Declared> NAMES = List.of(
             declared("inventory_hostname", ValueType.Simple.TEXT),

@@ -95,7 +95,7 @@ public final class ScopeBuilder {
     private InventoryVariable fit(InventoryVariable variable, DiagnosticCollector problems) {
         ValueType known = TypeInference.open(types.getOrDefault(variable.name(), ValueType.Simple.ANY));
         boolean fits =
-                known == ValueType.Simple.INT || known == ValueType.Simple.DECIMAL || known == ValueType.Simple.BOOL;
+                known == ValueType.Simple.WHOLE || known == ValueType.Simple.DECIMAL || known == ValueType.Simple.BOOL;
         if (!fits || !(variable.value() instanceof Value.Text(String text))) {
             return variable;
         }

@@ -102,7 +102,7 @@ public final class TemplatedValueReader {
     }
 
     private Optional<TemplatedValue> items(YamlNode.Sequence list, ValueType wanted) {
-        if (wanted != ValueType.Simple.ANY && !(TypeInference.open(wanted) instanceof ValueType.ListType)) {
+        if (wanted != ValueType.Simple.ANY && !(TypeInference.open(wanted) instanceof ValueType.Items)) {
             // Let the decoder report the type mismatch.
             return NodeDecoder.decode(list, wanted, problems).map(v -> new TemplatedValue.Known(v, list.span()));
         }
@@ -119,9 +119,7 @@ public final class TemplatedValueReader {
 
     private Optional<TemplatedValue> fields(YamlNode.Mapping mapping, ValueType wanted) {
         ValueType open = TypeInference.open(wanted);
-        if (open != ValueType.Simple.ANY
-                && !(open instanceof ValueType.Table)
-                && !(open instanceof ValueType.MapType)) {
+        if (open != ValueType.Simple.ANY && !(open instanceof ValueType.Table) && !(open instanceof ValueType.Fields)) {
             return NodeDecoder.decode(mapping, wanted, problems).map(v -> new TemplatedValue.Known(v, mapping.span()));
         }
         SequencedMap<String, TemplatedValue> fields = new LinkedHashMap<>();
@@ -138,7 +136,7 @@ public final class TemplatedValueReader {
             String key = entry.key().text();
             ValueType type = switch (open) {
                 case ValueType.Table table -> table.of();
-                case ValueType.MapType known -> known.fields().getOrDefault(key, ValueType.Simple.ANY);
+                case ValueType.Fields known -> known.fields().getOrDefault(key, ValueType.Simple.ANY);
                 default -> ValueType.Simple.ANY;
             };
             Optional<TemplatedValue> field = read(entry.value(), type);

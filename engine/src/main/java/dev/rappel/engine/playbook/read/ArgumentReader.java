@@ -207,7 +207,7 @@ final class ArgumentReader {
 
     /** Accepts a single element in place of a list, as Ansible does. */
     private Optional<TemplatedValue> value(YamlNode node, ValueType type) {
-        if (!(TypeInference.open(type) instanceof ValueType.ListType)
+        if (!(TypeInference.open(type) instanceof ValueType.Items)
                 || !(node instanceof YamlNode.Scalar scalar)
                 || DiagnosticPhrases.isNothing(scalar)) {
             return inputs.read(node, type);

@@ -86,7 +86,7 @@ final class KeywordValueReader {
     }
 
     OptionalInt integer(YamlNode node, int min, int max) {
-        Optional<Value> value = decode(node, ValueType.Simple.INT);
+        Optional<Value> value = decode(node, ValueType.Simple.WHOLE);
         if (value.isEmpty() || !(value.get() instanceof Value.Int number)) {
             return OptionalInt.empty();
         }

@@ -161,8 +161,8 @@ final class StrategyReader {
      * fall into one partition and go down together.
      */
     private static boolean isPartitionKey(ValueType type) {
-        return !(TypeInference.open(type) instanceof ValueType.MapType
-                || TypeInference.open(type) instanceof ValueType.ListType
+        return !(TypeInference.open(type) instanceof ValueType.Fields
+                || TypeInference.open(type) instanceof ValueType.Items
                 || TypeInference.open(type) instanceof ValueType.Table);
     }
 

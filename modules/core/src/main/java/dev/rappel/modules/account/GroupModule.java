@@ -50,7 +50,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
         """)
             .results(
                     new DeclaredOutput("name", ValueType.Simple.TEXT, "The group's name."),
-                    new DeclaredOutput("gid", ValueType.Simple.INT, "The GID; -1 if the group does not exist."));
+                    new DeclaredOutput("gid", ValueType.Simple.WHOLE, "The GID; -1 if the group does not exist."));
 
     @Override
     public ModuleSpec<GroupArguments> spec() {

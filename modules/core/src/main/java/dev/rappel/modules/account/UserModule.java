@@ -77,10 +77,10 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         """)
             .results(
                     new DeclaredOutput("name", ValueType.Simple.TEXT, "The user's name."),
-                    new DeclaredOutput("uid", ValueType.Simple.INT, "The UID; -1 if the user does not exist."),
+                    new DeclaredOutput("uid", ValueType.Simple.WHOLE, "The UID; -1 if the user does not exist."),
                     new DeclaredOutput(
                             "group",
-                            ValueType.Simple.INT,
+                            ValueType.Simple.WHOLE,
                             "The GID of the primary group; -1 if the user does not exist."),
                     new DeclaredOutput("home", ValueType.Simple.TEXT, "The user's home directory."),
                     new DeclaredOutput("shell", ValueType.Simple.TEXT, "The user's login shell."),

@@ -10,13 +10,13 @@ public final class CommandSpec {
 
     /** The result fields of {@code command} and {@code shell}. */
     static final DeclaredOutput[] RESULT = {
-        new DeclaredOutput("rc", ValueType.Simple.INT, "The exit status."),
+        new DeclaredOutput("rc", ValueType.Simple.WHOLE, "The exit status."),
         new DeclaredOutput("stdout", ValueType.Simple.TEXT, "Standard output, without the last line break."),
         new DeclaredOutput("stderr", ValueType.Simple.TEXT, "Standard error, without the last line break."),
         new DeclaredOutput(
-                "stdout_lines", new ValueType.ListType(ValueType.Simple.TEXT), "Standard output as a list of lines."),
+                "stdout_lines", new ValueType.Items(ValueType.Simple.TEXT), "Standard output as a list of lines."),
         new DeclaredOutput(
-                "stderr_lines", new ValueType.ListType(ValueType.Simple.TEXT), "Standard error as a list of lines."),
+                "stderr_lines", new ValueType.Items(ValueType.Simple.TEXT), "Standard error as a list of lines."),
         new DeclaredOutput("start", ValueType.Simple.TEXT, "The start time, in ISO 8601 format."),
         new DeclaredOutput("seconds", ValueType.Simple.DECIMAL, "The run time in seconds.")
     };

@@ -12,7 +12,7 @@ public final class FileSpecs {
             new DeclaredOutput("dest", ValueType.Simple.TEXT, "The path on the host.");
     private static final DeclaredOutput SHA256 =
             new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the content, in hexadecimal.");
-    private static final DeclaredOutput SIZE = new DeclaredOutput("size", ValueType.Simple.INT, "The size in bytes.");
+    private static final DeclaredOutput SIZE = new DeclaredOutput("size", ValueType.Simple.WHOLE, "The size in bytes.");
     private static final DeclaredOutput OWNER = new DeclaredOutput("owner", ValueType.Simple.TEXT, "The owner's name.");
     private static final DeclaredOutput GROUP = new DeclaredOutput("group", ValueType.Simple.TEXT, "The group's name.");
     private static final DeclaredOutput MODE =

@@ -26,7 +26,7 @@ public final class FactsModuleSpec {
                 "host.os_version", ValueType.Simple.VERSION, "The distribution's version; undefined if there is none."),
         new DeclaredOutput("host.kernel", ValueType.Simple.TEXT, "The kernel release, as printed by `uname -r`."),
         new DeclaredOutput("host.arch", ValueType.Simple.TEXT, "The CPU architecture, such as `x86_64` or `aarch64`."),
-        new DeclaredOutput("host.cpus", ValueType.Simple.INT, "The number of available processors."),
+        new DeclaredOutput("host.cpus", ValueType.Simple.WHOLE, "The number of available processors."),
         new DeclaredOutput("host.memory", ValueType.Simple.SIZE, "The total usable memory."),
         new DeclaredOutput("host.systemd", ValueType.Simple.VERSION, "The version of systemd."),
         new DeclaredOutput(
@@ -36,7 +36,7 @@ public final class FactsModuleSpec {
         new DeclaredOutput("host.user", ValueType.Simple.TEXT, "The user that the task runs as."),
         new DeclaredOutput(
                 "host.boot_id", ValueType.Simple.TEXT, "The kernel's boot ID, which changes with every boot."),
-        new DeclaredOutput("host.clock", ValueType.Simple.INT, "The host's time, in seconds since the epoch.")
+        new DeclaredOutput("host.clock", ValueType.Simple.WHOLE, "The host's time, in seconds since the epoch.")
     };
 
     public static final ModuleSpec<FactsArguments> FACTS = ModuleSpec.of("facts", FactsArguments.class, """

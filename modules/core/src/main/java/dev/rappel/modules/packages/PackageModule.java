@@ -56,7 +56,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         """)
             .results(new DeclaredOutput(
                     CHANGES,
-                    new ValueType.ListType(ValueType.Simple.TEXT),
+                    new ValueType.Items(ValueType.Simple.TEXT),
                     "The packages that this task changed, each with its versions."));
 
     @Override

@@ -36,7 +36,7 @@ public final class ProbeSpecs {
           delay: 1
         """)
             .results(
-                    new DeclaredOutput("status", ValueType.Simple.INT, "The HTTP status."),
+                    new DeclaredOutput("status", ValueType.Simple.WHOLE, "The HTTP status."),
                     new DeclaredOutput("content", ValueType.Simple.TEXT, "The response body, with `return_content`."),
                     new DeclaredOutput("json", ValueType.Simple.ANY, "The parsed response body, if it is JSON."),
                     new DeclaredOutput("url", ValueType.Simple.TEXT, "The final URL after redirects."),

@@ -37,9 +37,9 @@ public final class HealthSpecs {
                             "etcd.storage_version",
                             ValueType.Simple.VERSION,
                             "The version of the on-disk format; reported by 3.6 and later."),
-                    new DeclaredOutput("etcd.revision", ValueType.Simple.INT, "The current revision of the data."),
+                    new DeclaredOutput("etcd.revision", ValueType.Simple.WHOLE, "The current revision of the data."),
                     new DeclaredOutput(
-                            "etcd.db_size", ValueType.Simple.INT, "The size of the database file, in bytes."));
+                            "etcd.db_size", ValueType.Simple.WHOLE, "The size of the database file, in bytes."));
 
     public static final ModuleSpec<HealthArguments> HEALTH = ModuleSpec.of(
                     "etcd.health", HealthArguments.class, """
@@ -55,8 +55,8 @@ public final class HealthSpecs {
                       run_once: true
                     """)
             .results(
-                    new DeclaredOutput("members", ValueType.Simple.INT, "The number of members."),
-                    new DeclaredOutput("voters", ValueType.Simple.INT, "The number of voting members."),
+                    new DeclaredOutput("members", ValueType.Simple.WHOLE, "The number of members."),
+                    new DeclaredOutput("voters", ValueType.Simple.WHOLE, "The number of voting members."),
                     new DeclaredOutput(
                             "ids", ValueType.Simple.TEXT, "The member ids in hexadecimal, sorted and comma-separated."),
                     new DeclaredOutput("leader", ValueType.Simple.TEXT, "The host of the leader."),
@@ -70,8 +70,8 @@ public final class HealthSpecs {
                             ValueType.Simple.TEXT,
                             "The active alarms, comma-separated; empty if there are none."),
                     new DeclaredOutput(
-                            "revision", ValueType.Simple.INT, "The current revision, which every write increases."),
-                    new DeclaredOutput("keys", ValueType.Simple.INT, "The number of keys."));
+                            "revision", ValueType.Simple.WHOLE, "The current revision, which every write increases."),
+                    new DeclaredOutput("keys", ValueType.Simple.WHOLE, "The number of keys."));
 
     public static final ModuleSpec<VerifyArguments> VERIFY = ModuleSpec.of(
                     "etcd.verify", VerifyArguments.class, """
@@ -86,7 +86,7 @@ public final class HealthSpecs {
                       become: true
                       run_once: true
                     """)
-            .results(new DeclaredOutput("keys", ValueType.Simple.INT, "The number of keys."));
+            .results(new DeclaredOutput("keys", ValueType.Simple.WHOLE, "The number of keys."));
 
     public static final ModuleSpec<CertificateExpiryArguments> CERTIFICATES = ModuleSpec.of(
                     "etcd.certificates", CertificateExpiryArguments.class, """

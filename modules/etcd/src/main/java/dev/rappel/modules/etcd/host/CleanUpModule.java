@@ -54,12 +54,12 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         staged or replaced, data of a removed member, and temporary files of interrupted \
         runs. Rollbacks need these files, so clean up only once the change is final.\
         """, """
-        - name: Remove what earlier changes left
+        - name: Remove the leftovers of earlier runs
           etcd.clean_up:
           become: true
         """)
-            .results(
-                    new DeclaredOutput("size", ValueType.Simple.INT, "The size of the remaining leftovers, in bytes."));
+            .results(new DeclaredOutput(
+                    "size", ValueType.Simple.WHOLE, "The size of the remaining leftovers, in bytes."));
 
     private static final List<String> TLS_FILE_OPTIONS = Stream.of("", "peer-")
             .flatMap(

@@ -64,9 +64,10 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
             .results(
                     new DeclaredOutput(
                             "rewrites",
-                            new ValueType.ListType(ValueType.Simple.TEXT),
+                            new ValueType.Items(ValueType.Simple.TEXT),
                             "The rewrites that will be applied to the members' configuration."),
-                    new DeclaredOutput("left", ValueType.Simple.INT, "How many members do not run that version yet."));
+                    new DeclaredOutput(
+                            "left", ValueType.Simple.WHOLE, "How many members do not run that version yet."));
 
     private final MemberDiscovery discovery;
     private final LocalReleaseCache releases;

@@ -70,9 +70,9 @@ public final class RestorePreflightModule
                     new DeclaredOutput("token", ValueType.Simple.TEXT, "The new cluster's token."),
                     new DeclaredOutput(
                             "bump_revision",
-                            ValueType.Simple.INT,
+                            ValueType.Simple.WHOLE,
                             "How far the revision is bumped; 0 if a host's restore tool does not support it."),
-                    new DeclaredOutput("revision", ValueType.Simple.INT, "The newest revision in the snapshot."));
+                    new DeclaredOutput("revision", ValueType.Simple.WHOLE, "The newest revision in the snapshot."));
 
     private final MemberDiscovery discovery;
     private final SnapshotReader snapshots;

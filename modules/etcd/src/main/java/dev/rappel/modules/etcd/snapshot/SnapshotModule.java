@@ -49,9 +49,11 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
             .results(
                     new DeclaredOutput("path", ValueType.Simple.TEXT, "The path of the snapshot file."),
                     new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the database in the file."),
-                    new DeclaredOutput("size", ValueType.Simple.INT, "The file size in bytes."),
+                    new DeclaredOutput("size", ValueType.Simple.WHOLE, "The file size in bytes."),
                     new DeclaredOutput(
-                            "revision", ValueType.Simple.INT, "The snapshot contains all writes up to this revision."));
+                            "revision",
+                            ValueType.Simple.WHOLE,
+                            "The snapshot contains all writes up to this revision."));
 
     @Override
     public ModuleSpec<SnapshotArguments> spec() {

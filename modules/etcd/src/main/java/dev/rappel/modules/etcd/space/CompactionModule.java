@@ -44,7 +44,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                       become: true
                       run_once: true
                     """)
-            .results(new DeclaredOutput("revision", ValueType.Simple.INT, "The latest revision."));
+            .results(new DeclaredOutput("revision", ValueType.Simple.WHOLE, "The latest revision."));
 
     @Override
     public ModuleSpec<CompactionArguments> spec() {

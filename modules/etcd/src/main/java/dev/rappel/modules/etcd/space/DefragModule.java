@@ -58,8 +58,8 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
           become: true
         """)
             .results(
-                    new DeclaredOutput("size", ValueType.Simple.INT, "The size of the database file in bytes."),
-                    new DeclaredOutput("unused", ValueType.Simple.INT, "The unused bytes in the database file."));
+                    new DeclaredOutput("size", ValueType.Simple.WHOLE, "The size of the database file in bytes."),
+                    new DeclaredOutput("unused", ValueType.Simple.WHOLE, "The unused bytes in the database file."));
 
     /**
      * Before 3.5.37 etcd does not sync the rename that replaces the old file

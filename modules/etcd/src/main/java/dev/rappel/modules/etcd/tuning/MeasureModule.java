@@ -67,7 +67,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
     }
 
     private static DeclaredOutput integer(String name, String doc) {
-        return new DeclaredOutput(name, ValueType.Simple.INT, doc + " In milliseconds.");
+        return new DeclaredOutput(name, ValueType.Simple.WHOLE, doc + " In milliseconds.");
     }
 
     public static final ModuleSpec<MeasureArguments> SPEC = ModuleSpec.of(

@@ -52,7 +52,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                     new DeclaredOutput("installed", ValueType.Simple.TEXT, "The installed version."),
                     new DeclaredOutput(
                             "shared",
-                            new ValueType.ListType(ValueType.Simple.TEXT),
+                            new ValueType.Items(ValueType.Simple.TEXT),
                             "Other units that run the same binary."));
 
     /** Declares that the binaries of a version are staged on the host. */

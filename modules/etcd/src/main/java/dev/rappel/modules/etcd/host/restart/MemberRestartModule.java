@@ -82,7 +82,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                             ValueType.Simple.TEXT,
                             "Why the member must not be restarted with the files on disk; empty if a restart is safe"
                                     + " or not needed."),
-                    new DeclaredOutput("pid", ValueType.Simple.INT, "The member's process ID."));
+                    new DeclaredOutput("pid", ValueType.Simple.WHOLE, "The member's process ID."));
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
