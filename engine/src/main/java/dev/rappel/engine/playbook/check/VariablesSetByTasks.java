@@ -6,7 +6,6 @@ import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskKeywords;
 import dev.rappel.engine.playbook.model.TypeInference;
-import dev.rappel.engine.playbook.read.PlaybookDraft.TaskDraft;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
@@ -44,10 +43,10 @@ public final class VariablesSetByTasks {
         this.problems = problems;
     }
 
-    public static VariablesSetByTasks of(List<TaskDraft> tasks, Modules modules, DiagnosticCollector problems) {
+    public static VariablesSetByTasks of(List<YamlNode.Mapping> tasks, Modules modules, DiagnosticCollector problems) {
         VariablesSetByTasks set = new VariablesSetByTasks(modules, problems);
         for (int i = 0; i < tasks.size(); i++) {
-            set.add(tasks.get(i).node(), i);
+            set.add(tasks.get(i), i);
         }
         return set;
     }

@@ -110,7 +110,8 @@ final class PlayReader {
         // The guard can run after any task, so its tasks are numbered last.
         List<TaskDraft> all = new ArrayList<>(draft.tasks());
         all.addAll(draft.guard());
-        VariablesSetByTasks setByTasks = VariablesSetByTasks.of(all, request.modules(), problems);
+        VariablesSetByTasks setByTasks =
+                VariablesSetByTasks.of(all.stream().map(TaskDraft::node).toList(), request.modules(), problems);
         setByTasks.checkAgainst(namespaces());
         earlier.ifPresent(setByTasks::startWith);
         earlier = Optional.of(setByTasks);

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Unvalidated plays and tasks, with includes expanded. */
-public final class PlaybookDraft {
+final class PlaybookDraft {
     private PlaybookDraft() {}
 
     /**
@@ -33,7 +33,7 @@ public final class PlaybookDraft {
      *
      * @param includes the enclosing {@code include_tasks} elements, outermost first
      */
-    public record TaskDraft(YamlNode.Mapping node, Path directory, List<YamlNode.Mapping> includes) {
+    record TaskDraft(YamlNode.Mapping node, Path directory, List<YamlNode.Mapping> includes) {
         public TaskDraft {
             includes = List.copyOf(includes);
         }
