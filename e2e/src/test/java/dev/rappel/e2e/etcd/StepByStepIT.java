@@ -106,13 +106,10 @@ final class StepByStepIT {
     void a_member_that_does_not_start_is_rolled_back_and_one_left_stopped_is_started_by_the_next_run()
             throws Exception {
         String dropIn = "/etc/systemd/system/etcd.service.d/zz-test.conf";
-        roll.host("etcd1")
-                .putText(
-                        "[Service]\n"
-                                + "ExecStartPre=/bin/sh -c '/usr/local/bin/etcd --version | grep -q \"Version: 3.7\"'\n",
-                        dropIn,
-                        "0644",
-                        "root:root");
+        roll.host("etcd1").putText("""
+            [Service]
+            ExecStartPre=/bin/sh -c '/usr/local/bin/etcd --version | grep -q "Version: 3.7"'
+            """, dropIn, "0644", "root:root");
         assertThat(roll.host("etcd1").exec("systemctl daemon-reload").ok()).isTrue();
 
         expect(8, "run", TUTORIAL, "-y");

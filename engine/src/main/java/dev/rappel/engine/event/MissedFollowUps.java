@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Tasks that a run did not reach and a new run would skip, because they depend on an earlier task's
- * {@code changed} result, like a reload after a configuration change. Only a resumed run still
+ * Tasks that a run did not reach and a new run would skip, because they depend on whether an earlier task
+ * changed something, like a reload after a configuration change. Only a resumed run still
  * reports that earlier task as changed.
  *
  * @param tasks one line per task and host

@@ -34,7 +34,7 @@ final class PlaybookDraft {
      * @param includes the enclosing {@code include_tasks} elements, outermost first
      */
     record TaskDraft(YamlNode.Mapping node, Path directory, List<YamlNode.Mapping> includes) {
-        public TaskDraft {
+        TaskDraft {
             includes = List.copyOf(includes);
         }
     }

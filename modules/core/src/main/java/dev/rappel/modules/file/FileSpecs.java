@@ -19,7 +19,9 @@ public final class FileSpecs {
             new DeclaredOutput("mode", ValueType.Simple.TEXT, "The permission bits, in octal.");
 
     /** The result fields of modules that install a file. */
-    public static final DeclaredOutput[] PLACED = {DEST, SHA256, SIZE, OWNER, GROUP, MODE};
+    public static DeclaredOutput[] placedFileResults() {
+        return new DeclaredOutput[] {DEST, SHA256, SIZE, OWNER, GROUP, MODE};
+    }
 
     public static final ModuleSpec<CopyArguments> COPY =
             ModuleSpec.of("copy", CopyArguments.class, """
@@ -33,7 +35,7 @@ public final class FileSpecs {
                     dest: /usr/local/bin/appd
                     mode: "0755"
                   become: true
-                """).results(PLACED);
+                """).results(placedFileResults());
 
     public static final ModuleSpec<TemplateArguments> TEMPLATE =
             ModuleSpec.of("template", TemplateArguments.class, """
@@ -46,7 +48,7 @@ public final class FileSpecs {
                     dest: /etc/app/app.conf
                     mode: "0640"
                   become: true
-                """).results(PLACED);
+                """).results(placedFileResults());
 
     public static final ModuleSpec<FileArguments> FILE = ModuleSpec.of("file", FileArguments.class, """
         Creates or removes a file, directory or link, and sets its permissions. Missing \

@@ -40,7 +40,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
                     dest: /opt/app-7.tar.gz
                     checksum: sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824
                   become: true
-                """).results(FileSpecs.PLACED);
+                """).results(FileSpecs.placedFileResults());
 
     @Override
     public ModuleSpec<GetUrlArguments> spec() {

@@ -19,7 +19,7 @@ public final class BlockinfileModule extends EditModule<BlockinfileArguments> {
                       10.0.0.1 db1
                       10.0.0.2 db2
                   become: true
-                """).results(FileSpecs.PLACED);
+                """).results(FileSpecs.placedFileResults());
 
     @Override
     public ModuleSpec<BlockinfileArguments> spec() {

@@ -18,7 +18,7 @@ public final class LineinfileModule extends EditModule<LineinfileArguments> {
                     line: PermitRootLogin prohibit-password
                     validate: /usr/sbin/sshd -t -f %s
                   become: true
-                """).results(FileSpecs.PLACED);
+                """).results(FileSpecs.placedFileResults());
 
     @Override
     public ModuleSpec<LineinfileArguments> spec() {

@@ -32,15 +32,15 @@ final class NewMemberConfigTest {
 
     @Test
     void discovery_keys_are_removed() throws Failure {
-        NewMemberConfig derived = derive(config(
-                "--config-file /c",
-                "name: a\n"
-                        + "discovery-config:\n"
-                        + "  token: t\n"
-                        + "  endpoints:\n"
-                        + "  - d:1\n"
-                        + "discovery-srv: a.test\n"
-                        + "data-dir: /d\n"));
+        NewMemberConfig derived = derive(config("--config-file /c", """
+            name: a
+            discovery-config:
+              token: t
+              endpoints:
+              - d:1
+            discovery-srv: a.test
+            data-dir: /d
+            """));
         assertThat(derived.files().get("/c"))
                 .doesNotContain("discovery", "token", "d:1")
                 .contains("data-dir: /d");
