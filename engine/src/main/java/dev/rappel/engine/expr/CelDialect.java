@@ -25,11 +25,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Rappel's CEL environment: the standard language and macros, version and size types, equality that
- * rejects mixed types, and limits on length and iterations.
+ * Rappel's CEL environment. It extends the standard language and macros with version and size types, rejects equality
+ * comparisons between different types, and limits expression length and iteration count.
  *
- * <p>The compiler and runtime are built on first use, which takes about 0.4 s. After that an
- * expression takes well under a millisecond.
+ * <p>The compiler and runtime are built on first use, which takes about 0.4 s. After that, an expression takes well
+ * under a millisecond.
  */
 final class CelDialect {
     /** The maximum length of an expression, in code points. */

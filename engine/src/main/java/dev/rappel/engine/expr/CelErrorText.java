@@ -171,7 +171,10 @@ final class CelErrorText {
         return help;
     }
 
-    /** Avoids suggesting {@code string(…)}, which would compile but compare lexicographically. */
+    /**
+     * Returns a hint for an ordering comparison between a string and a number. The hint never suggests {@code
+     * string(…)}, which would compile but compare lexicographically.
+     */
     private Optional<String> ordering(List<String> types, List<CelExpr> operands) {
         int text = types.indexOf("string");
         if (text < 0) {
@@ -253,7 +256,7 @@ final class CelErrorText {
                 .orElse("available fields: `" + String.join("`, `", known) + "`"));
     }
 
-    /** Returns the declared type of a dotted path; empty for any other expression. */
+    /** Returns the declared type of a dotted path such as {@code a.b}, or empty for any other kind of expression. */
     private Optional<ValueType> typeOf(CelExpr node) {
         return AstWalker.path(node).flatMap(scope::resolve).flatMap(reached -> {
             Optional<ValueType> type = Optional.of(reached.declared().type());

@@ -46,8 +46,8 @@ final class CelFunctions {
     }
 
     /**
-     * Equality that rejects mixed types. Standard CEL treats a string and a number as unequal at
-     * run time, so {@code status.code == '200'} would silently always be false. Only null can be
+     * Tests two values for equality, and fails if their types differ. Standard CEL treats a string and a number as
+     * unequal at run time, so {@code status.code == '200'} would always be false without any error. Only null can be
      * compared with any type.
      */
     static boolean same(Object a, Object b) {
@@ -90,7 +90,10 @@ final class CelFunctions {
         return a.equals(b);
     }
 
-    /** Skips elements of other types, but fails if no element has the type of the sought value. */
+    /**
+     * Whether the list contains the value. Elements of other types are skipped, but the call fails if no element has
+     * the same type as the value.
+     */
     private static boolean inList(Object sought, List<?> list) {
         boolean comparable = list.isEmpty();
         for (Object item : list) {

@@ -23,8 +23,8 @@ final class CelTypeConverter {
     private final Map<String, CelType> structs = new LinkedHashMap<>();
 
     /**
-     * @param selected every field name that the expression selects; open structs are assumed to
-     *     have them all
+     * @param selected the names of all fields that the expression selects; a struct that allows undeclared fields is
+     *     assumed to have all of them
      */
     CelTypeConverter(Set<String> selected) {
         this.selected = selected;
@@ -92,7 +92,7 @@ final class CelTypeConverter {
         };
     }
 
-    /** An approximation: types without a Rappel equivalent map to {@code ANY}. */
+    /** Returns the closest Rappel type for a CEL type name. Types without a Rappel equivalent map to {@code ANY}. */
     private static ValueType type(String cel) {
         if (cel.startsWith("list(")) {
             return new ValueType.Items(type(inner(cel)));

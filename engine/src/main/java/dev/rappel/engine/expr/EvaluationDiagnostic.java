@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds the diagnostic for a failed evaluation. CEL's own message may quote secret values, so only
- * its position is used.
+ * Builds the diagnostic for a failed evaluation. CEL's own message may quote secret values, so it is never shown and
+ * only supplies the position of the error.
  */
 final class EvaluationDiagnostic {
     private static final Pattern POSITION = Pattern.compile("evaluation error at [^:]*:(\\d+):.*", Pattern.DOTALL);
@@ -25,8 +25,8 @@ final class EvaluationDiagnostic {
     private final boolean secret;
 
     /**
-     * @param secret whether the expression uses a secret, in which case missing keys are not named
-     *     either
+     * @param secret whether the expression uses a secret, in which case the diagnostic also omits the names of
+     *     missing keys
      */
     EvaluationDiagnostic(SubexpressionSpans layout, Map<Long, Integer> positions, CelExpr root, boolean secret) {
         this.layout = layout;

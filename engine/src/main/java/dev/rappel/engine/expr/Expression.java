@@ -77,7 +77,7 @@ public final class Expression {
         return new ExpressionReader(text, place, scope, expected, problems).read();
     }
 
-    /** The expression as it was written. */
+    /** Returns the expression's source text. */
     public String text() {
         return layout.text();
     }
@@ -90,7 +90,7 @@ public final class Expression {
         return expected;
     }
 
-    /** The declared names that it uses, in the order of first use. */
+    /** Returns the declared variables that the expression references, in order of first use. */
     public SequencedSet<String> names() {
         return names.sequencedKeySet();
     }
@@ -137,8 +137,8 @@ public final class Expression {
     }
 
     /**
-     * Evaluates the expression. A non-boolean result derived from a secret is a {@link
-     * Value.Secret}; booleans never are, so secrets can be compared.
+     * Evaluates the expression. A result derived from a secret is wrapped in a {@link Value.Secret} unless it is a
+     * boolean, so that conditions can compare secrets.
      */
     public EvaluationResult evaluate(NameBindings bindings) {
         List<CelAttributePattern> unknown = new ArrayList<>();

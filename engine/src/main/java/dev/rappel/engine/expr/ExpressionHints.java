@@ -86,7 +86,9 @@ final class ExpressionHints {
 
     private ExpressionHints() {}
 
-    /** Returns the hint for an undeclared name that is a literal in another language. */
+    /**
+     * Returns the hint for an undeclared name that is a literal in another language, such as Python's {@code True}.
+     */
     static Optional<Diagnostic> name(String name, SourceSpan span) {
         return Optional.ofNullable(NAMES.get(name))
                 .map(replacement -> error("`" + name + "` is not a CEL keyword", span, "write `" + replacement + "`"));
@@ -98,7 +100,7 @@ final class ExpressionHints {
                 .map(replacement -> error("`" + name + "` is not a CEL function", span, "write " + replacement));
     }
 
-    /** Returns a hint for each foreign construct in an expression that failed to parse. */
+    /** Returns a hint for each construct from another language in an expression that failed to parse. */
     static List<Diagnostic> in(SubexpressionSpans layout) {
         List<Diagnostic> found = new ArrayList<>();
         List<ExpressionToken> tokens = layout.tokens();
@@ -184,7 +186,7 @@ final class ExpressionHints {
                 not ? "write `!(…)` around " + replacement : "write " + replacement);
     }
 
-    /** Returns the variable before a token; empty if it is a field selection. */
+    /** Returns the variable name that precedes a token, or empty if that name is a field rather than a variable. */
     private static Optional<String> nameBefore(SubexpressionSpans layout, ExpressionToken token) {
         List<ExpressionToken> before =
                 layout.tokens().subList(0, layout.tokens().indexOf(token));

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Detects invalid literals at load time: a malformed version, a division by zero, a value that is
- * not one of a choice's options. These would otherwise fail at run time or, for a choice, silently
+ * Detects invalid literals at load time, such as a malformed version, a zero divisor, or a string that is not an
+ * allowed value of an enumerated type. The first two would otherwise fail at run time, and the last would silently
  * compare as false.
  */
 final class LiteralCheck {
@@ -71,7 +71,10 @@ final class LiteralCheck {
         }
     }
 
-    /** String literals are not interpolated, so {@code {{…}}} in one is always a mistake. */
+    /**
+     * Reports {@code {{…}}} inside a string literal. This is always a mistake, because string literals are not
+     * interpolated.
+     */
     private void braces(CelExpr node) {
         problems.add(
                 Diagnostic.error(ExpressionErrorCode.NOT_CEL, "strings in a condition are not templates", span(node))
@@ -92,7 +95,7 @@ final class LiteralCheck {
         }
     }
 
-    /** Reports only patterns that both Java and RE2 reject; other errors surface at run time. */
+    /** Reports a regular expression that both Java and RE2 reject. Other invalid patterns fail at run time. */
     private void pattern(String text, CelExpr node) {
         try {
             Pattern.compile(text);
@@ -112,8 +115,8 @@ final class LiteralCheck {
     }
 
     /**
-     * Rejects ordering numeric strings, because lexicographically {@code 3.10} comes before {@code
-     * 3.9}.
+     * Rejects ordering comparisons between numeric strings, because {@code 3.10} sorts before {@code 3.9}
+     * lexicographically.
      */
     private void order(CelExpr name, CelExpr literal) {
         Optional<String> number = text(literal).filter(t -> NUMBERS.matcher(t).matches());

@@ -43,7 +43,7 @@ final class NameCheck {
             "getDayOfWeek",
             "getDayOfYear"));
 
-    /** The functions listed when there is no close match. */
+    /** The functions to suggest when an unknown function name has no close match. */
     private static final List<String> COMMON = List.of(
             "size",
             "has",
@@ -82,12 +82,12 @@ final class NameCheck {
         visit(root, Set.of());
     }
 
-    /** The declared names that occur, in the order of first use. */
+    /** Returns the declared variables that the expression references, in order of first use. */
     SequencedMap<String, NameScope.Declared> used() {
         return used;
     }
 
-    /** The root identifiers of undeclared names. */
+    /** Returns the first component of each undeclared name. */
     Set<String> unknown() {
         return unknown;
     }

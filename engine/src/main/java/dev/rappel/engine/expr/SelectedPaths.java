@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Collects the paths that an expression reads. {@code a.b} and {@code a['b']} are both {@code [a,
- * b]}; an index, or the variable of a macro such as {@code exists}, adds {@code *}.
+ * Collects the field paths that an expression reads. Both {@code a.b} and {@code a['b']} yield the path {@code [a,
+ * b]}. A list index, or the iteration variable of a macro such as {@code exists}, appends the wildcard {@code *}.
  */
 final class SelectedPaths {
     private static final String ANY_ELEMENT = "*";
@@ -27,9 +27,9 @@ final class SelectedPaths {
     }
 
     /**
-     * Records the paths in a node, and returns those that its value may come from.
+     * Records the paths that a node reads, and returns the paths from which the node's value may originate.
      *
-     * @param variables the paths that the variables of enclosing macros stand for
+     * @param variables the paths bound to the iteration variables of enclosing macros
      */
     private List<List<String>> visit(CelExpr node, Map<String, List<List<String>>> variables) {
         List<List<String>> sources = switch (node.exprKind().getKind()) {
@@ -49,7 +49,10 @@ final class SelectedPaths {
         return sources;
     }
 
-    /** The result of an operator or function may be any of its operands, as with {@code a + b}. */
+    /**
+     * Visits the operands of an operator or function and returns all their paths, because the result may contain any
+     * operand, as in {@code a + b}.
+     */
     private List<List<String>> visitChildren(CelExpr node, Map<String, List<List<String>>> variables) {
         return AstWalker.children(node).stream()
                 .flatMap(child -> visit(child, variables).stream())
@@ -67,7 +70,10 @@ final class SelectedPaths {
         return append(visit(call.args().getFirst(), variables), step);
     }
 
-    /** Returns the paths of the range, because {@code filter} yields some of its elements. */
+    /**
+     * Visits a macro and returns the paths of the collection that it iterates over, because {@code filter} returns
+     * elements of that collection.
+     */
     private List<List<String>> visitMacro(CelExpr.CelComprehension macro, Map<String, List<List<String>>> variables) {
         List<List<String>> range = visit(macro.iterRange(), variables);
         Map<String, List<List<String>>> inner = new HashMap<>(variables);

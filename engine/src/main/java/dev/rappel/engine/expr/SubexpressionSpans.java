@@ -69,7 +69,10 @@ final class SubexpressionSpans {
         return text.substring(range.from, range.to);
     }
 
-    /** The token at a CEL position (code points), or an empty range at the end of the text. */
+    /**
+     * Returns the range of the token at a CEL position, given in code points. At the end of the text, the range is
+     * empty.
+     */
     Range tokenRange(int codePoints) {
         int at = utf16(codePoints);
         Integer index = tokenAt.get(at);

@@ -103,8 +103,8 @@ final class MustacheRenderer extends DefaultMustacheFactory {
     }
 
     /**
-     * Resolves values only through the {@link TemplateRendering}: no reflection and no empty
-     * default.
+     * An object handler that resolves values only through the {@link TemplateRendering}. It never uses reflection or
+     * substitutes an empty string for a missing value.
      */
     private record Strict(List<TemplatePart.Name> names) implements ObjectHandler {
         @Override

@@ -2,7 +2,10 @@ package dev.rappel.engine.template;
 
 import java.util.Optional;
 
-/** Tag delimiters. {@code {{=<% %>=}}} changes them for the rest of the template. */
+/**
+ * The opening and closing delimiters of Mustache tags. A tag such as {@code {{=<% %>=}}} changes them for the rest of
+ * the template.
+ */
 record TagDelimiters(String open, String close) {
     static final TagDelimiters DEFAULT = new TagDelimiters("{{", "}}");
 
@@ -10,7 +13,7 @@ record TagDelimiters(String open, String close) {
         return equals(DEFAULT);
     }
 
-    /** Parses the content between the equals signs; empty if invalid. */
+    /** Parses the text between the equals signs of a delimiter tag. Returns empty if the text is invalid. */
     static Optional<TagDelimiters> read(String text) {
         String[] both = text.strip().split("\\s+", -1);
         boolean usable = both.length == 2 && !both[0].isEmpty() && !both[1].isEmpty() && !text.contains("=");

@@ -147,7 +147,7 @@ public final class Template {
         }
     }
 
-    /** The template as it was written. */
+    /** Returns the template's source text. */
     public String text() {
         return text;
     }
@@ -156,7 +156,7 @@ public final class Template {
         return place.span(0, text.length());
     }
 
-    /** The declared names that it uses, in the order of first use. */
+    /** Returns the declared variables that the template references, in order of first use. */
     public SequencedSet<String> names() {
         return names.sequencedKeySet();
     }

@@ -24,7 +24,7 @@ final class TemplateParser {
     /** The maximum nesting of sections, which bounds recursion during rendering. */
     static final int MAX_DEPTH = 50;
 
-    /** Parsing stops after this many unclosed tags. */
+    /** The number of unclosed tags after which parsing stops. */
     private static final int MAX_UNCLOSED = 20;
 
     private static final int MAX_NAME_LENGTH = 200;
@@ -110,8 +110,8 @@ final class TemplateParser {
     }
 
     /**
-     * Finds the next closing delimiter. Cached to avoid quadratic time when many unclosed tags
-     * precede it.
+     * Finds the next closing delimiter. The result is cached to avoid quadratic time when many unclosed tags precede
+     * the delimiter.
      */
     private int closing(String close, int from) {
         int known = closings.getOrDefault(close, -1);
@@ -199,8 +199,8 @@ final class TemplateParser {
     }
 
     /**
-     * Drops sections beyond the depth limit, which are already reported and would overflow the
-     * stack later.
+     * Closes a section. Sections beyond the depth limit have already been reported and are dropped, because they
+     * would overflow the stack later.
      */
     private void close(Open section) {
         if (open.size() <= MAX_DEPTH) {

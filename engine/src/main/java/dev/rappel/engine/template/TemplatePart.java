@@ -7,12 +7,12 @@ sealed interface TemplatePart {
     /** Text that is copied verbatim. */
     record Literal(String text) implements TemplatePart {}
 
-    /** {@code {{name}}}. */
+    /** A variable tag, written {@code {{name}}}. */
     record Value(Name name) implements TemplatePart {}
 
     /**
-     * {@code {{#name}}…{{/name}}}, or its inverse with {@code ^}, which renders if the value is
-     * false or empty.
+     * A section, written {@code {{#name}}…{{/name}}}. An inverted section opens with {@code ^} and is rendered if the
+     * value is false or empty.
      */
     record Section(Name name, boolean inverted, List<TemplatePart> parts) implements TemplatePart {
         public Section {

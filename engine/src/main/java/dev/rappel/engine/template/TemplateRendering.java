@@ -12,8 +12,8 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 
 /**
- * The state of one rendering: resolves variables and tracks which were secret or unknown. An
- * unknown value renders as empty, and the overall result is then unknown.
+ * Resolves variables while a template is rendered once, and tracks which of them were secret or unknown. An unknown
+ * value renders as an empty string and makes the overall result unknown.
  */
 final class TemplateRendering {
     private final NameScope scope;
@@ -70,8 +70,8 @@ final class TemplateRendering {
     }
 
     /**
-     * Like {@link #find}, for a section's condition: a field that the current item lacks counts as
-     * false.
+     * Resolves a section's condition. Unlike in {@link #find}, a field that is missing from the current item is
+     * treated as false.
      */
     Optional<Value> condition(TemplatePart.Name name, List<Value> items) {
         boolean others = !name.isItem()

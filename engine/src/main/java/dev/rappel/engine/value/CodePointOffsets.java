@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.events.Event;
 
-/** SnakeYAML's marks count code points; a {@link SourceText} counts UTF-16 units. */
+/**
+ * Converts between the code point offsets that SnakeYAML reports and the UTF-16 offsets that {@link SourceText} uses.
+ */
 final class CodePointOffsets {
     /** The sorted code point indexes of supplementary characters, which take two UTF-16 units. */
     private final int[] wide;

@@ -18,7 +18,7 @@ sealed interface DecodingTarget {
     /** Converts a value decoded for this target to its Java object. */
     Object java(Value value);
 
-    /** A value that is converted as a whole. */
+    /** A value that is converted directly, rather than element by element or field by field. */
     record One(ValueType type, Class<?> as) implements DecodingTarget {
         @Override
         public Object java(Value value) {
@@ -100,7 +100,7 @@ sealed interface DecodingTarget {
                 .orElseThrow(() -> new IllegalArgumentException(word));
     }
 
-    /** {@code NEVER_AGAIN} is written {@code never-again}. */
+    /** Returns the playbook spelling of an enum constant, such as {@code never-again} for {@code NEVER_AGAIN}. */
     static String word(Object constant) {
         return ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -14,7 +14,9 @@ public final class DurationText {
     private static final Pattern FORM = Pattern.compile("(?:[0-9]{1,12}(?:\\.[0-9]{1,9})?(?:ms|us|ns|[smhd]) ?)+");
     private static final Pattern PART = Pattern.compile("([0-9]{1,12})(?:\\.([0-9]{1,9}))?(ms|us|ns|[smhd])");
 
-    /** 100 years in nanoseconds; twice that still fits in a {@code long}. */
+    /**
+     * The maximum duration, 100 years, in nanoseconds. The sum of two such durations still fits in a {@code long}.
+     */
     private static final long MAX_NANOS = Duration.ofDays(36_500).toNanos();
 
     private DurationText() {}

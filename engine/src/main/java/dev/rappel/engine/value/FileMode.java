@@ -77,7 +77,7 @@ public record FileMode(int bits, String written) implements Value.Scalar {
         };
     }
 
-    /** {@code 0644}, {@code 1777}: always four digits. */
+    /** Formats permission bits as four octal digits, such as {@code 0644} or {@code 1777}. */
     public static String octal(int bits) {
         return String.format(Locale.ROOT, "%04o", bits);
     }

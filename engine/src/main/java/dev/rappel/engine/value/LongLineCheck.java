@@ -6,14 +6,14 @@ import dev.rappel.engine.text.SourceText;
 import java.util.Optional;
 
 /**
- * Rejects input that SnakeYAML cannot scan in reasonable time. Its scanner looks ahead to the end
- * of a token or line and copies the whole buffer for each additional kilobyte, so the cost is
- * quadratic: one line of 15 million characters takes a minute.
+ * Rejects input that SnakeYAML cannot scan in reasonable time. The scanner looks ahead to the end of a token or line
+ * and copies its whole buffer for each additional kilobyte, so the cost is quadratic in the line length. A line of 15
+ * million characters takes a minute.
  */
 final class LongLineCheck {
     /**
-     * The limit on the sum of squared lengths. One line of a million characters takes under half a
-     * second.
+     * The limit on the sum of the squared line or token lengths. It corresponds to one line of a million characters,
+     * which is scanned in under half a second.
      */
     private static final double MAX_WORK = 1e12;
 
@@ -23,8 +23,8 @@ final class LongLineCheck {
     private LongLineCheck() {}
 
     /**
-     * Returns an error at the longest line or, since JSON is often a single line, at its longest
-     * token.
+     * Returns an error if the input is too expensive to scan. The error points at the longest line or, for JSON,
+     * which is often a single line, at the longest token.
      */
     static Optional<Diagnostic> in(SourceText source) {
         String text = source.text();

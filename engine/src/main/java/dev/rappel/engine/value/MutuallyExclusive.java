@@ -11,10 +11,10 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 @Repeatable(MutuallyExclusive.Several.class)
 public @interface MutuallyExclusive {
-    /** The names as they are written in a playbook. */
+    /** The argument names, as written in a playbook. */
     String[] value();
 
-    /** Whether one of them must be given. */
+    /** Whether exactly one of the arguments is required. */
     boolean required() default false;
 
     /** The container for repeated annotations. */

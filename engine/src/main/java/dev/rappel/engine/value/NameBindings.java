@@ -12,7 +12,7 @@ import java.util.Set;
 public interface NameBindings {
     Bound find(String name);
 
-    /** The state of one name. */
+    /** The state of a variable, which is known, unknown or undefined. */
     sealed interface Bound {}
 
     record Known(Value value) implements Bound {}

@@ -79,7 +79,7 @@ public final class NameScope {
         return Optional.empty();
     }
 
-    /** Whether the word is the namespace of a declared name. */
+    /** Whether the word is a namespace, such as {@code db} for the declared name {@code db.is_leader}. */
     public boolean isNamespace(String word) {
         return names.keySet().stream().anyMatch(n -> n.startsWith(word + "."));
     }

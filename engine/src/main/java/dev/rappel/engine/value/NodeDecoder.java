@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 /**
  * Decodes YAML nodes to an expected type and reports mismatches with their locations.
  *
- * <p>Templated scalars are deferred: each is recorded with its expected type and replaced by {@link
- * Value.Nothing}.
+ * <p>Scalars that contain templates cannot be decoded until they are rendered, so each is recorded with its expected
+ * type and replaced by {@link Value.Nothing}.
  */
 public final class NodeDecoder {
     private final DiagnosticCollector problems;
@@ -81,7 +81,7 @@ public final class NodeDecoder {
         };
     }
 
-    /** Accepts any value, but still defers the templates inside it. */
+    /** Decodes a node of any type. Templates inside the node are recorded for later decoding. */
     private Optional<Value> any(YamlNode node, String path) {
         return switch (node) {
             case YamlNode.Sequence _ -> items(node, DecodingTarget.of(ValueType.Simple.ANY), path);

@@ -16,7 +16,7 @@ final class NonBreakingSpaceCheck {
 
     private NonBreakingSpaceCheck() {}
 
-    /** Returns a warning if the text looks like a key and value separated by such a space. */
+    /** Returns a warning if the text looks like a key and a value separated by a colon and a non-ASCII space. */
     static Optional<Diagnostic> afterColon(SourceSpan text) {
         Matcher key = AFTER_COLON.matcher(text.text());
         if (!key.matches()) {

@@ -8,14 +8,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Converts a scalar's text to the expected type: {@code 3.10} can be a version, a string or a
+ * Converts a scalar's text to the expected type. For example, {@code 3.10} can become a version, a string or a
  * decimal. Quoted numbers and booleans are accepted, because templates render to strings.
  */
 sealed interface ScalarConverter {
     record Done(Value value) implements ScalarConverter {}
 
     /**
-     * @param label the text next to the carets
+     * A failed conversion.
+     *
+     * @param label the text shown next to the underlined source in the diagnostic
      * @param help hints on the correct syntax
      */
     record Wrong(DiagnosticCode code, String title, String label, List<String> help) implements ScalarConverter {}

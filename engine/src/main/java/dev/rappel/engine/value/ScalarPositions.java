@@ -40,7 +40,9 @@ public final class ScalarPositions {
         return scalar.span().source().text().substring(from, to).isBlank();
     }
 
-    /** The offset in the file of each character of the text and of its end. */
+    /**
+     * Returns the file offset of each character of the scalar's text, followed by the offset of the end of the text.
+     */
     private static int @Nullable [] places(YamlNode.Scalar scalar) {
         SourceText source = scalar.span().source();
         int start = scalar.span().start();

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 final class SupportedYamlTags {
     private static final String CORE = "tag:yaml.org,2002:";
 
-    /** Tags that are redundant on the matching kind of node. */
+    /** Standard YAML tags that are accepted because they only restate the kind of the node. */
     private static final Set<String> HARMLESS = Set.of(CORE + "map", CORE + "seq");
 
     private SupportedYamlTags() {}
 
-    /** The effect of a tag on a value and all values in it. */
+    /** The effect of a tag, which applies to the tagged value and all values nested in it. */
     record Marks(boolean secret, boolean verbatim) {}
 
     /** Whether the tag forces a plain scalar to be a string. */

@@ -55,7 +55,7 @@ public final class UntypedDecoder {
         };
     }
 
-    /** Describes a value in a message: {@code the number 5}; never a secret's text. */
+    /** Describes a value for use in a message, such as {@code the number 5}. Never reveals a secret. */
     public static String describe(Value value) {
         return switch (value) {
             case Value.Text(String text) -> text.isEmpty() ? "an empty string" : "the string " + quote(text);

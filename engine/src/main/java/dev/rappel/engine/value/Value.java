@@ -16,7 +16,7 @@ import java.util.SequencedMap;
 public sealed interface Value {
     /** A value that can be interpolated into a string. */
     sealed interface Scalar extends Value permits Text, Int, Decimal, Bool, Time, VersionNumber, DataSize, FileMode {
-        /** The characters as the user wrote them, without quotes. */
+        /** Returns the original source text, without quotes. */
         String written();
     }
 
@@ -39,8 +39,8 @@ public sealed interface Value {
         }
 
         /**
-         * Whether this is an integer that does not fit in a {@code long}, such as an account ID.
-         * Compare such values by their digits: different ones can have the same {@link #number}.
+         * Whether this is an integer that does not fit in a {@code long}, such as an account ID. Compare such values
+         * by their digits, because distinct integers can have the same {@link #number}.
          */
         public boolean isLongWhole() {
             return YamlScalarRules.whole(written)
@@ -80,8 +80,8 @@ public sealed interface Value {
     record Nothing() implements Value {}
 
     /**
-     * A secret value, which always prints as {@value #MASK}. Only code that delivers it to its
-     * destination should call {@link #reveal}.
+     * A secret value, which always prints as {@value #MASK}. Call {@link #reveal} only where the plain text is
+     * delivered to its destination.
      */
     final class Secret implements Value {
         public static final String MASK = "••••••";

@@ -8,7 +8,7 @@ public final class ValueText {
 
     private ValueText() {}
 
-    /** Each value with its name: {@code rc = 1, text = "no"}. */
+    /** Formats a mapping as comma-separated assignments, such as {@code rc = 1, text = "no"}. */
     public static String line(Value.MapValue values) {
         return values.fields().entrySet().stream()
                 .map(e -> e.getKey() + " = " + line(e.getValue()))

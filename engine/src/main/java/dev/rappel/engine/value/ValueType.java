@@ -12,17 +12,17 @@ public sealed interface ValueType {
         WHOLE,
         DECIMAL,
         BOOL,
-        /** {@code 3.6.14}: dot-separated numbers, compared component by component. */
+        /** A version such as {@code 3.6.14}, compared component by component. */
         VERSION,
-        /** {@code 90s}, {@code 1m30s}; the unit is required. */
+        /** A duration such as {@code 90s} or {@code 1m30s}. The unit is required. */
         DURATION,
-        /** {@code 25MB}, {@code 4GiB}; in bytes. */
+        /** A data size such as {@code 25MB} or {@code 4GiB}, measured in bytes. */
         SIZE,
         /** Permission bits, written in octal ({@code 0644}) or symbolic. */
         MODE,
         PATH,
         NOTHING,
-        /** Unknown until run time, when type checks are applied. */
+        /** A type that is unknown until run time, so type checks are deferred until then. */
         ANY
     }
 
@@ -31,7 +31,10 @@ public sealed interface ValueType {
     /** A mapping with arbitrary keys and values of one type. */
     record Table(ValueType of) implements ValueType {}
 
-    /** A mapping with known fields. If open, it may have further fields of unknown type. */
+    /**
+     * A mapping with known fields. If {@code open} is true, the mapping may also have undeclared fields of unknown
+     * type.
+     */
     record Fields(SequencedMap<String, ValueType> fields, boolean open) implements ValueType {
         public Fields {
             fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
@@ -45,6 +48,6 @@ public sealed interface ValueType {
         }
     }
 
-    /** Masked wherever it is printed. */
+    /** A value that is masked in all output. */
     record Secret(ValueType of) implements ValueType {}
 }

@@ -311,7 +311,8 @@ final class YamlErrorExplainer {
     }
 
     /**
-     * Also points at the previous line if it already has a value and so cannot have nested keys.
+     * Adds a pointer to the previous line if the key on that line already has a value and therefore cannot have
+     * nested keys.
      */
     private Diagnostic above(Diagnostic wrong) {
         int[] lines = lines();
@@ -358,7 +359,10 @@ final class YamlErrorExplainer {
         return Math.max(i, 0);
     }
 
-    /** Returns the lines to inspect: the error's, the previous non-blank one, and the context's. */
+    /**
+     * Returns the lines to inspect: the line of the error, the previous non-blank line, and the line where the
+     * enclosing construct begins.
+     */
     private int[] lines() {
         int last = source.line(problemAt);
         int before = last - 1;

@@ -64,7 +64,10 @@ final class YamlMappingBuilder {
                 .help("if this is a string that begins with a bracket, quote it");
     }
 
-    /** Applies a merge key. Earlier sources win, and the mapping's own keys override them all. */
+    /**
+     * Applies a {@code <<} merge key. Earlier merged mappings take precedence over later ones, and the mapping's own
+     * keys take precedence over all merged keys.
+     */
     private void merge(YamlNode.Scalar key, YamlNode value) {
         if (dialect == YamlReader.Dialect.PLAYBOOK) {
             problems.add(

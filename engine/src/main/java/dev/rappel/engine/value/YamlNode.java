@@ -32,7 +32,7 @@ public sealed interface YamlNode {
             this(text, style, secret, false, span);
         }
 
-        /** Never shows a secret. */
+        /** Returns a description of the scalar that never reveals a secret. */
         @Override
         public String toString() {
             return secret ? Value.Secret.MASK : text;
@@ -55,6 +55,6 @@ public sealed interface YamlNode {
         }
     }
 
-    /** One key of a mapping with its value. */
+    /** A key-value pair in a mapping. */
     record Entry(Scalar key, YamlNode value) {}
 }

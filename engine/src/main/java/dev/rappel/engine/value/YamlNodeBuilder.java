@@ -38,7 +38,7 @@ final class YamlNodeBuilder {
         }
     }
 
-    /** An anchor's node, which is null while it is being built. */
+    /** The target of a YAML anchor. The node is null while it is still being built. */
     private record Anchored(SourceSpan span, @Nullable YamlNode node, long values) {}
 
     /** A node and its number of values, with aliases expanded. */
@@ -265,7 +265,10 @@ final class YamlNodeBuilder {
         return start;
     }
 
-    /** A flow collection ends at its bracket, a block collection where its last value ends. */
+    /**
+     * Returns the end offset of a collection. A flow collection ends at its closing bracket, and a block collection
+     * ends where its last value ends.
+     */
     private int end(Event last, boolean flow, int start) {
         return flow ? Math.max(start, offsets.end(last)) : trimmed(start, Math.max(start, offsets.start(last)));
     }

@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Traverses nodes and converts values to nodes, so that computed and written values share one
- * decoder.
+ * Traverses YAML nodes and converts values to nodes, so that computed values can use the same decoder as values read
+ * from a file.
  */
 public final class YamlNodes {
     private YamlNodes() {}

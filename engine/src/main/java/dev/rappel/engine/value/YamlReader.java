@@ -20,24 +20,24 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
 
 /**
- * Reads YAML 1.1, as Ansible does, into {@link YamlNode}s with positions.
+ * Reads YAML 1.1, as Ansible does, into {@link YamlNode}s with source positions.
  *
- * <p>Uses only SnakeYAML's event parser: the library composes, resolves and constructs nothing, no
- * tag can name a class, and parser state is on the heap, so no document can overflow the stack. Its
- * exceptions become diagnostics.
+ * <p>Only SnakeYAML's event parser is used, so the library never builds nodes, resolves types or constructs objects,
+ * and no tag can name a class. Parser state is kept on the heap, so no document can overflow the stack. Parser
+ * exceptions are converted to diagnostics.
  *
- * <p>Unparsable input yields no node. A recoverable error, such as a duplicate key or an
- * unsupported tag, is added to {@code problems} and still yields a node so that all errors can be
- * shown at once; check {@link DiagnosticCollector#hasErrors} before using it.
+ * <p>Unparsable input yields no node. A recoverable error, such as a duplicate key or an unsupported tag, is added to
+ * {@code problems} and still yields a node so that all errors can be shown at once. Check {@link
+ * DiagnosticCollector#hasErrors} before using the node.
  */
 public final class YamlReader {
     /** The purpose of a file, which decides what it may contain. */
     public enum Dialect {
-        /** Merge keys and empty files are errors. */
+        /** Playbooks, in which merge keys and empty files are errors. */
         PLAYBOOK(50),
         /**
-         * Inventories and variable files, which often come from Ansible: merge keys are allowed, an
-         * empty file is null, and the alias limit lets every host refer to a shared mapping.
+         * Inventories and variable files, which often come from Ansible. Merge keys are allowed, an empty file is
+         * read as null, and the alias limit is high enough for every host to refer to a shared mapping.
          */
         VARIABLES(100_000);
 
@@ -64,7 +64,7 @@ public final class YamlReader {
 
     private YamlReader() {}
 
-    /** Reads the one document of a playbook. */
+    /** Reads a playbook, which must contain exactly one YAML document. */
     public static Optional<YamlNode> read(SourceText source, DiagnosticCollector problems) {
         return read(source, Dialect.PLAYBOOK, problems);
     }
@@ -122,8 +122,8 @@ public final class YamlReader {
     }
 
     /**
-     * Replaces tabs between a key, its value and a comment with spaces. Ansible's parser, libyaml,
-     * accepts them there; SnakeYAML does not.
+     * Replaces tabs with spaces where they separate a key, a value and a comment. Ansible's parser, libyaml, accepts
+     * tabs in these positions, but SnakeYAML does not.
      *
      * @return whether a tab was replaced
      */

@@ -38,10 +38,10 @@ public final class YamlScalarRules {
 
     private YamlScalarRules() {}
 
-    /** Longer numbers are kept as strings, because converting them is slow. */
+    /** The maximum length of a number. Longer numbers are kept as strings, because converting them is slow. */
     private static final int MAX_NUMBER_LENGTH = 1_000;
 
-    /** The value of a plain scalar. */
+    /** Returns the typed value of a plain (unquoted) scalar. */
     public static Value resolve(String plain) {
         if (NULL.contains(plain)) {
             return new Value.Nothing();

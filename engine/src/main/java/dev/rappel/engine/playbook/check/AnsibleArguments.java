@@ -66,7 +66,7 @@ public final class AnsibleArguments {
             "reboot.connect_timeout",
             "shell.warn");
 
-    /** Argument values that request Rappel's only behaviour and can be ignored. */
+    /** Argument values that can be ignored because they request what Rappel always does. */
     private static final Set<String> IMPLIED = Set.of(
             "blockinfile.backup=false",
             "blockinfile.unsafe_writes=false",
@@ -114,7 +114,10 @@ public final class AnsibleArguments {
             "user.move_home=false",
             "user.non_unique=false");
 
-    /** Arguments that make {@code src} a path on the host, which Rappel calls {@code host_src}. */
+    /**
+     * Ansible arguments that indicate that {@code src} is a path on the remote host. Rappel uses {@code host_src} for
+     * such paths.
+     */
     private static final Set<String> ON_HOST =
             Set.of("copy.remote_src=true", "unarchive.copy=false", "unarchive.remote_src=true");
 
@@ -155,8 +158,8 @@ public final class AnsibleArguments {
     }
 
     /**
-     * Rewrites arguments to Rappel's names and values. An argument given under two of its names is
-     * left unchanged so that it gets reported.
+     * Rewrites arguments to Rappel's names and values. If an argument is given under two of its names, it is left
+     * unchanged so that the duplicate is reported later.
      */
     public static YamlNode.Mapping translated(String module, YamlNode.Mapping given) {
         boolean onHost = given.entries().stream().anyMatch(e -> ON_HOST.contains(lookupKey(module, e)));
@@ -185,8 +188,8 @@ public final class AnsibleArguments {
     }
 
     /**
-     * Whether the task only updates the package cache. Ansible's {@code apt} then needs no {@code
-     * name}; Rappel uses an empty list.
+     * Whether the task only updates the package cache. In that case Ansible's {@code apt} does not require {@code
+     * name}, so Rappel supplies an empty list.
      */
     private static boolean onlyUpdatesCache(List<YamlNode.Entry> entries) {
         return (has(entries, "update_cache") || has(entries, "cache_valid_time"))
@@ -205,8 +208,8 @@ public final class AnsibleArguments {
     }
 
     /**
-     * Formats an argument as a key of the sets above, with booleans normalized to {@code true} or
-     * {@code false}.
+     * Formats an argument and its value as a key for this class's lookup tables, with booleans normalized to {@code
+     * true} or {@code false}.
      */
     private static String lookupKey(String module, YamlNode.Entry entry) {
         return module + "." + entry.key().text() + "=" + written(entry.value());
@@ -222,8 +225,8 @@ public final class AnsibleArguments {
     }
 
     /**
-     * Whether an entry of a task holds arguments of its module: {@code args}, and {@code
-     * environment} where the module has an argument of that name.
+     * Whether a task-level entry holds module arguments. This is true for {@code args}, and for {@code environment}
+     * if the module has an argument of that name.
      */
     public static boolean isBeside(YamlNode.Entry entry, Optional<ModuleSpec<?>> module) {
         return module.filter(spec -> switch (entry.key().text()) {
@@ -234,7 +237,7 @@ public final class AnsibleArguments {
                 .isPresent();
     }
 
-    /** Merges task-level arguments into the module's own, which take precedence. */
+    /** Merges task-level arguments with those written under the module name. The latter take precedence. */
     public static YamlNode.Mapping with(YamlNode.Mapping own, List<YamlNode.Entry> beside) {
         List<YamlNode.Entry> all = new ArrayList<>(own.entries());
         for (YamlNode.Entry entry : beside) {

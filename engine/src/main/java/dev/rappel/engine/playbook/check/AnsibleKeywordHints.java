@@ -23,8 +23,8 @@ public final class AnsibleKeywordHints {
 
     private static final String NO_HANDLERS =
             "handlers are not needed: add `systemd: {name: …, state: started, reads: [/etc/app.conf]}` after the tasks"
-                    + " that write files; it restarts the service if its unit, its binary or a file in `reads` has changed"
-                    + " since it was started";
+                + " that write files; it restarts the service if its unit, its binary or a file in `reads` has changed"
+                + " since it was started";
 
     private static final String NO_BLOCKS =
             "set `when`, `become` and `tags` on each task, or move the tasks to a file and use `import_tasks`, which"
@@ -218,8 +218,8 @@ public final class AnsibleKeywordHints {
             Map.entry("group_by", "use inventory groups and `when`"),
             Map.entry("add_host", "define hosts in the inventory"),
             Map.entry("meta", "leave it out: there are no handlers to flush and no inventory to" + " refresh"),
-            Map.entry("cron", "use a systemd timer: `copy` the unit, then `systemd`"),
-            Map.entry("git", "clone it on this machine and use `copy`"));
+            Map.entry("cron", "use a systemd timer: install the unit with `copy`, then start it with `systemd`"),
+            Map.entry("git", "clone the repository on this machine and use `copy`"));
 
     private static final String ATOMIC_WRITE = "leave it out: files are always replaced atomically";
     private static final String NO_BACKUP = "leave it out: the previous file is kept until the run ends";
@@ -332,7 +332,7 @@ public final class AnsibleKeywordHints {
             Map.entry("unarchive.keep_newer", "write `extra_opts: [--keep-newer-files]`"),
             Map.entry(
                     "unarchive.list_files",
-                    "leave it out, or list them with `command: {cmd: tar -tf FILE," + " read_only: true}`"),
+                    "leave it out, or list the files with `command: {cmd: tar -tf FILE, read_only: true}`"),
             Map.entry("unarchive.remote_src", "write `true` or `false`"),
             Map.entry("uri.password", "set `Authorization` in `headers`"),
             Map.entry("uri.user", "set `Authorization` in `headers`"),
@@ -353,13 +353,13 @@ public final class AnsibleKeywordHints {
                     "user.ssh_key_passphrase",
                     "leave it out, or generate the key with `command: {argv: [ssh-keygen, …], creates: …}`"));
 
-    /** Common wrong guesses at argument names. */
+    /** Maps commonly mistaken argument names to the correct ones. */
     private static final Map<String, String> COMMON_MISTAKES = Map.of(
             "copy.source", "src",
             "get_url.path", "dest",
             "get_url.sha256sum", "checksum");
 
-    /** Returns the argument that an Ansible alias or a common wrong guess refers to. */
+    /** Returns the correct argument name for an Ansible alias or a commonly mistaken name. */
     public static Optional<String> sameArgument(String module, String argument) {
         return AnsibleArguments.name(module, argument)
                 .or(() -> Optional.ofNullable(COMMON_MISTAKES.get(module + "." + argument)));
@@ -391,7 +391,10 @@ public final class AnsibleKeywordHints {
                         : Optional.empty());
     }
 
-    /** Hints for arguments that Ansible accepts without the module's required argument. */
+    /**
+     * Hints for unsupported Ansible arguments, such as {@code autoremove}, that Ansible allows in place of an
+     * otherwise required argument.
+     */
     private static final Map<String, String> STANDALONE_ARGUMENTS = Map.of(
             "package.autoclean", CLEANING,
             "package.autoremove", AUTOREMOVE,
@@ -399,7 +402,10 @@ public final class AnsibleKeywordHints {
             "package.deb", PACKAGE_FILE,
             "package.upgrade", UPGRADE);
 
-    /** Returns the hint for a task that lacks a required argument because it uses one of these. */
+    /**
+     * Returns the hint for a task that omits a required argument because it uses one of the {@link
+     * #STANDALONE_ARGUMENTS} instead.
+     */
     public static Optional<String> insteadOfTaskWith(String module, YamlNode.Mapping arguments) {
         return arguments.entries().stream()
                 .flatMap(e -> Optional.ofNullable(
@@ -422,19 +428,22 @@ public final class AnsibleKeywordHints {
                 new YamlNode.Scalar(value, YamlNode.Style.PLAIN, false, place));
     }
 
-    /** Whether the entry is {@code any_errors_fatal: true}, which is how every play behaves. */
+    /**
+     * Whether the entry is {@code any_errors_fatal: true}, which is redundant because any error is always fatal in
+     * Rappel.
+     */
     public static boolean isRedundant(YamlNode.Entry entry) {
         return entry.key().text().equals("any_errors_fatal")
                 && UntypedDecoder.fromNode(entry.value()) instanceof Value.Bool(boolean truth, var _)
                 && truth;
     }
 
-    /** Returns the hint for an Ansible play keyword, if it is one. */
+    /** Returns the hint for an unsupported Ansible play keyword, or empty if the keyword is unknown. */
     public static Optional<String> insteadOfPlayWord(String word) {
         return Optional.ofNullable(PLAY.get(word));
     }
 
-    /** Returns the hint for an Ansible task keyword, if it is one. */
+    /** Returns the hint for an unsupported Ansible task keyword, or empty if the keyword is unknown. */
     public static Optional<String> insteadOfTaskWord(String word) {
         return word.startsWith("with_") && word.length() > "with_".length()
                 ? Optional.of(LOOPS)
@@ -442,8 +451,8 @@ public final class AnsibleKeywordHints {
     }
 
     /**
-     * Returns the hint for an Ansible module, if it is one. Also matches modules that have moved to
-     * a collection, such as {@code ansible.posix.mount}.
+     * Returns the hint for an unsupported Ansible module, or empty if the module is unknown. Also matches modules
+     * that have moved to a collection, such as {@code ansible.posix.mount}.
      */
     public static Optional<String> insteadOfModule(String plainName) {
         return Optional.ofNullable(MODULES.get(COLLECTION.matcher(plainName).replaceFirst("")));

@@ -44,7 +44,10 @@ public record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValu
         }
     }
 
-    /** Returns the value to bind; for files and expressions, their source text. */
+    /**
+     * Returns the value to validate for an argument, or empty if it is not constant. Files and expressions are
+     * represented by their source text.
+     */
     private Optional<Value> value(String name, TemplatedValue input) {
         Value written = new Value.Text(input.span().text());
         return switch (module.argument(name).map(DeclaredArgument::meaning).orElse(ArgumentTextKind.VALUE)) {
@@ -57,7 +60,7 @@ public record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValu
         };
     }
 
-    /** Moves the diagnostic to the first argument that its title mentions. */
+    /** Returns a copy of the diagnostic that points at the first argument mentioned in its title. */
     private Diagnostic atArgument(Diagnostic wrong) {
         return NAMED.matcher(wrong.title())
                 .results()

@@ -57,7 +57,7 @@ final class CyclicVariables {
         done.add(name);
     }
 
-    /** Reference chains are not followed beyond this depth. */
+    /** The maximum depth to which references are followed. */
     private static final int MAX_DEPTH = 500;
 
     private static int indexOf(List<InventoryVariable> path, String name) {

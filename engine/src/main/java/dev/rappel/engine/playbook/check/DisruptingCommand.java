@@ -5,14 +5,17 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognizes command lines that plainly stop or restart a unit, or shut down the host. */
+/** Recognizes command lines that explicitly stop or restart a systemd unit, or shut down the host. */
 final class DisruptingCommand {
     private static final String BLANK = "[ \\t]+";
     private static final String OPTIONS = "(?:" + BLANK + "-[\\w=-]+)*";
     private static final String DIRECTORY = "(?:/\\S*bin/)?";
     private static final String END = "[ \\t]*(?:$|[;&|)<>#`\"']|\\d>)";
 
-    /** Everything up to the name of a program: a separator, then keywords and wrappers. */
+    /**
+     * Matches the text that can precede a command name: a separator, followed by any shell keywords and wrappers such
+     * as {@code sudo}.
+     */
     private static final String COMMAND_POSITION = "(?m)(?:^|[;&|({`]|sh -\\w*c[ \\t]+[\"']?)[ \\t]*"
             + "(?:(?:if|then|else|do|!|exec|nohup|env|sudo|timeout \\w+|\\w+=\\S*)"
             + OPTIONS
@@ -46,19 +49,23 @@ final class DisruptingCommand {
             + END
             + "))");
 
-    /** Options with which these programs leave the system's units running. */
+    /**
+     * Matches options, such as {@code --dry-run}, with which {@code systemctl}, {@code reboot} and {@code shutdown}
+     * do not stop any local system unit.
+     */
     private static final Pattern HARMLESS = Pattern.compile(
             "(?:systemctl|reboot|shutdown).*\\s(?:--user|--help|--dry-run|--show|--host=\\S+|--machine=\\S+|-[ckw])(?![\\w-])");
 
     private static final Pattern COMMENT = Pattern.compile("(?m)(?:^|\\s)#.*");
 
-    /** A quoted argument; group 1 is set if a shell runs it. */
+    /** Matches a quoted argument. Group 1 is present if the argument is a script passed to {@code sh -c}. */
     private static final Pattern QUOTED = Pattern.compile("(sh -\\w*c[ \\t]+)?(?:'[^'\\n]*'|\"[^\"\\n]*\")");
 
     private DisruptingCommand() {}
 
     /**
-     * Returns the value that {@code disrupts} should have; {@code UNIT} if the name is computed.
+     * Returns the {@code disrupts} value to suggest for a command line, or empty if the command disrupts nothing. The
+     * value is {@code host}, a unit name, or the placeholder {@code UNIT} if the unit name is not a literal.
      */
     static Optional<String> target(String commandLine) {
         String text = COMMENT.matcher(withoutQuotedText(commandLine)).replaceAll("");
@@ -78,7 +85,7 @@ final class DisruptingCommand {
                 .findFirst();
     }
 
-    /** Masks separators inside quotes, such as those of a pattern for grep. */
+    /** Masks shell separators inside quoted text, such as the {@code |} in a grep pattern. */
     private static String withoutQuotedText(String commandLine) {
         return QUOTED.matcher(commandLine)
                 .replaceAll(quoted -> Matcher.quoteReplacement(

@@ -6,9 +6,8 @@ import java.util.Set;
 /**
  * The tags and variables of a playbook, used to validate names given on the command line.
  *
- * @param tags tags of any play or task
- * @param variables variables that are defined other than by {@code -e}, referenced, or read by a
- *     module
+ * @param tags the tags of all plays and tasks
+ * @param variables the variables that are referenced, read by a module, or defined anywhere other than in {@code -e}
  */
 public record KnownTagsAndVariables(Set<String> tags, Set<String> variables) {
     public KnownTagsAndVariables() {

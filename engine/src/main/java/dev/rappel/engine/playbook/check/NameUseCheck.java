@@ -35,8 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks every variable reference in a play: it must be defined on every host by the time it is
- * used, and values known at load time must have the expected type.
+ * Checks every variable reference in a play. Each variable must be defined on every host by the time it is used, and
+ * values known at load time must have the expected type.
  */
 public final class NameUseCheck {
     private final PlayNames names;
@@ -47,7 +47,7 @@ public final class NameUseCheck {
     private final VariableLayers common;
     private final List<VariableLayers> vars;
 
-    /** The distinct definitions of a variable, and the indexes of the hosts that lack one. */
+    /** The distinct definitions of a variable, and the indexes of the hosts on which it is undefined. */
     private record Defined(Set<InventoryVariable> variables, List<Integer> lacking) {}
 
     private final Map<String, Defined> defined = new HashMap<>();
@@ -256,7 +256,8 @@ public final class NameUseCheck {
     }
 
     /**
-     * Returns the template's input values on a host. Hosts with equal keys render the same string.
+     * Returns a deduplication key for a template on one host, built from the template's input values. Hosts with
+     * equal keys render the same string.
      */
     private List<Object> key(TemplatedValue.Filled filled, int host) {
         List<Object> key = new ArrayList<>();

@@ -34,7 +34,7 @@ public final class NameUses {
             List<VariableLayers.Layer> local,
             boolean needed) {}
 
-    /** A template whose value is type-checked on each host where it is known at load time. */
+    /** A template that is type-checked at load time on each host for which its value is already known. */
     record Settled(TemplatedValue input, int task, List<Expression> guards, List<VariableLayers.Layer> local) {}
 
     /** The context of a reference within a play. */
@@ -59,9 +59,9 @@ public final class NameUses {
     }
 
     /**
-     * Records a condition, which is evaluated only if the preceding ones are true.
+     * Records the references in a condition that is evaluated only if the preceding conditions are true.
      *
-     * @param guards the preceding conditions; this one is appended
+     * @param guards the preceding conditions, to which the given condition is appended
      */
     public void addCondition(
             Expression condition, int task, List<Expression> guards, List<VariableLayers.Layer> local) {

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Warns when {@code run_once} does not mean exactly once. As in Ansible, the task runs on the first
- * host of each batch and {@code when} is evaluated only for that host, so it may run never or once
- * per batch.
+ * Warns about {@code run_once} tasks that might not run exactly once. As in Ansible, such a task runs on the first
+ * host of each batch and {@code when} is evaluated only for that host, so the task may be skipped entirely or run
+ * once per batch.
  */
 public final class RunOnceCheck {
     private enum Answer {
@@ -142,7 +142,9 @@ public final class RunOnceCheck {
         });
     }
 
-    /** Returns a variable in the condition that is registered per host. */
+    /**
+     * Returns a variable in the task's condition that is registered per host and can therefore differ between hosts.
+     */
     private Optional<String> differing(Task task) {
         List<String> used = new ArrayList<>();
         task.when().forEach(condition -> used.addAll(condition.names()));

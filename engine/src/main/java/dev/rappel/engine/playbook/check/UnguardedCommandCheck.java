@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Warns about commands that interrupt a service without {@code disrupts}, and so bypass the guards.
+ * Warns about commands that interrupt a service without declaring {@code disrupts}. Such commands bypass the guards,
+ * which are the safety checks that run before a disruption.
  */
 public final class UnguardedCommandCheck {
     private static final String DISRUPTS = "disrupts";
@@ -26,7 +27,7 @@ public final class UnguardedCommandCheck {
         this.problems = problems;
     }
 
-    /** Warns, in any play, if the command plainly stops a unit or the host. */
+    /** Warns if the command explicitly stops a systemd unit or shuts down the host. Applies to every play. */
     public void checkDeclared(Task task) {
         if (!takesDisrupts(task) || task.arguments().containsKey(DISRUPTS)) {
             return;
@@ -61,8 +62,8 @@ public final class UnguardedCommandCheck {
     }
 
     /**
-     * In a play with a {@code guard}, also warns about commands that only seem to interrupt
-     * something.
+     * Warns about commands that appear to interrupt a service. This broader heuristic applies only to plays with a
+     * {@code guard}.
      */
     public void check(Task task) {
         if (isReadOnly(task) || task.arguments().containsKey(DISRUPTS)) {
@@ -77,7 +78,7 @@ public final class UnguardedCommandCheck {
                                 PlaybookErrorCode.STRATEGY,
                                 "the play's `guard` does not run before this command",
                                 command.span())
-                        .label("this appears to interrupt a service")
+                        .label("this command appears to interrupt a service")
                         .help("add `disrupts: UNIT` or `disrupts: host`, or use `systemd` or `reboot`")));
     }
 

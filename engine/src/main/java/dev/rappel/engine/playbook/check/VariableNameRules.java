@@ -13,7 +13,7 @@ public final class VariableNameRules {
 
     private VariableNameRules() {}
 
-    /** Reports an invalid or reserved name. */
+    /** Returns whether a variable name is allowed, and reports an error if it is invalid or reserved. */
     public static boolean check(YamlNode.Scalar name, String what, DiagnosticCollector problems) {
         if (name.text().contains("{{")) {
             problems.add(Diagnostic.error(

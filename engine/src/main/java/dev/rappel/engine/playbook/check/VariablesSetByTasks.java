@@ -147,7 +147,7 @@ public final class VariablesSetByTasks {
         return declared;
     }
 
-    /** Reports variables that collide with a fact namespace. */
+    /** Reports variables whose names collide with a namespace reserved for facts, such as {@code host}. */
     public void checkAgainst(java.util.Set<String> namespaces) {
         names.forEach((name, set) -> {
             if (namespaces.contains(name)) {

@@ -3,10 +3,9 @@ package dev.rappel.engine.playbook.model;
 import java.util.Optional;
 
 /**
- * The user that a task runs as.
+ * The privilege escalation settings of a task.
  *
- * @param wanted whether to switch from the login user; empty if unset, in which case the inventory
- *     or the command line decides
+ * @param wanted whether to switch from the login user; if empty, the inventory or the command line decides
  * @param user the user to become; defaults to root
  */
 public record BecomeSettings(Optional<Boolean> wanted, Optional<TemplatedValue> user) {

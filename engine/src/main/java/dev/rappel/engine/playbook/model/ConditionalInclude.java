@@ -5,12 +5,12 @@ import dev.rappel.engine.inventory.VariableLayers;
 import java.util.List;
 
 /**
- * An {@code include_tasks} with a condition. The condition is evaluated once, before the first
- * included task, so changes made by those tasks cannot cut the file short.
+ * An {@code include_tasks} with a condition. The condition is evaluated once, before the first included task, so an
+ * included task that changes its outcome does not cause the remaining tasks to be skipped.
  *
- * @param id unique within the play, and distinct from every variable name
- * @param when conditions that must all be true; at least one
- * @param vars variables of this and enclosing includes, highest precedence last
+ * @param id an identifier that is unique within the play and distinct from every variable name
+ * @param when one or more conditions that must all be true
+ * @param vars the variables of this include and the enclosing ones, in increasing order of precedence
  */
 public record ConditionalInclude(String id, List<Expression> when, List<VariableLayers.Layer> vars) {
     public ConditionalInclude {

@@ -10,7 +10,7 @@ import java.util.Set;
 public final class DiagnosticPhrases {
     private static final Set<String> NULL_LITERALS = Set.of("", "~", "null", "Null", "NULL");
 
-    /** Longer lists are truncated. */
+    /** The maximum number of names to list before truncating. */
     private static final int MAX_NAMES = 5;
 
     private DiagnosticPhrases() {}
@@ -31,7 +31,10 @@ public final class DiagnosticPhrases {
                 && NULL_LITERALS.contains(scalar.text());
     }
 
-    /** Returns a short span to point at: the first key, the first element, or the scalar itself. */
+    /**
+     * Returns a short span that identifies the node in a diagnostic: the first key of a mapping, the first element of
+     * a list, or the whole of a scalar.
+     */
     public static SourceSpan begin(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalar.span();

@@ -67,14 +67,14 @@ public record Play(
                 span);
     }
 
-    /** The address of each host that the pattern selects and that is not in {@link #hosts}. */
+    /** Returns the addresses, by host name, of the hosts that match the pattern but are not in {@link #hosts}. */
     public SequencedMap<String, String> excludedHosts() {
         SequencedMap<String, String> addresses = names.addresses(pattern, span);
         hosts.forEach(addresses::remove);
         return addresses;
     }
 
-    /** The name, or the pattern where there is none. */
+    /** Returns the play's name, or its host pattern if the play is unnamed. */
     public String title() {
         return name.orElse(pattern);
     }

@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 /**
  * The variables available to a play's templates and expressions.
  *
- * <p>In increasing precedence: the play's {@code defaults}, inventory variables, the play's {@code
- * vars}, those of {@code import_playbook}, {@code vars_files}, task variables, values registered or
- * set by tasks, those of {@code include_tasks}, and {@code -e}.
+ * <p>Their sources, in increasing order of precedence, are the play's {@code defaults}, the inventory, the play's
+ * {@code vars}, the {@code vars} of {@code import_playbook}, {@code vars_files}, the task's {@code vars}, values
+ * registered or set by tasks, the {@code vars} of {@code include_tasks}, and {@code -e}.
  */
 public final class PlayNames {
     private final NameScope scope;
@@ -52,7 +52,7 @@ public final class PlayNames {
         this.groups = inventory.map(Inventory::groupsValue);
     }
 
-    /** Every name that any task of the play may use, with its type. */
+    /** Returns the names and types of all variables that the play's tasks may use. */
     public NameScope scope() {
         return scope;
     }
@@ -70,7 +70,10 @@ public final class PlayNames {
         return inventory.flatMap(i -> i.host(name));
     }
 
-    /** The {@code ansible_host}, or else the name, of each host that a valid pattern selects. */
+    /**
+     * Returns the addresses, by host name, of the hosts that match the pattern. The address is {@code ansible_host}
+     * if set, and otherwise the host name. An invalid pattern matches no hosts.
+     */
     SequencedMap<String, String> addresses(String pattern, SourceSpan span) {
         DiagnosticCollector ignored = new DiagnosticCollector();
         List<Host> selected = HostPattern.parse(pattern, TextPositions.whole(span), ignored)
@@ -88,7 +91,9 @@ public final class PlayNames {
         return addresses;
     }
 
-    /** A host's variables in layers, without those of tasks and {@code -e}. */
+    /**
+     * Returns a host's variables, layered by precedence. Task variables and {@code -e} variables are not included.
+     */
     public VariableLayers vars(Host host) {
         return ofHosts.computeIfAbsent(host.name(), _ -> layers(host));
     }
@@ -102,7 +107,7 @@ public final class PlayNames {
         return vars;
     }
 
-    /** The variables of the play and of {@code -e} alone, which are the same on every host. */
+    /** Returns the host-independent variables, which are those defined by the play or by {@code -e}. */
     public VariableLayers common() {
         VariableLayers vars = VariableLayers.empty();
         for (VariableLayers.Layer layer : play) {
@@ -114,9 +119,9 @@ public final class PlayNames {
     /**
      * Returns the variable bindings for one task on one host.
      *
-     * @param task the task's own variables, highest precedence last
-     * @param seen facts, results of earlier tasks, and {@code item}; other names resolve to {@link
-     *     NameBindings.Absent}
+     * @param task the task's own variables, in increasing order of precedence
+     * @param seen the run-time values (facts, results of earlier tasks, and {@code item}); must resolve all other
+     *     names to {@link NameBindings.Absent}
      */
     public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen) {
         return bindings(host, task, seen, _ -> {});
@@ -128,7 +133,7 @@ public final class PlayNames {
     }
 
     /**
-     * Returns bindings that also report secrets.
+     * Returns the variable bindings for one task on one host, and reports secret values for masking.
      *
      * @param mask receives each secret value as it is resolved
      */

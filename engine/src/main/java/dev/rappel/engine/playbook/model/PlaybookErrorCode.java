@@ -39,9 +39,11 @@ public enum PlaybookErrorCode implements DiagnosticCode {
     TOO_DEEP("R0335"),
     NO_INVENTORY("R0336"),
     UNUSED_EXTRA("R0337"),
-    /** A {@code run_once} task that may not run at all, or may run more than once. */
+    /** A {@code run_once} task that might be skipped entirely or run more than once. */
     NOT_ONCE("R0338"),
-    /** A command that stops a unit or the host, without {@code disrupts}. */
+    /**
+     * A command that stops a systemd unit or shuts down the host, but does not declare this with {@code disrupts}.
+     */
     UNDECLARED_DISRUPTION("R0339");
 
     private final String id;

@@ -12,10 +12,10 @@ import java.util.List;
  * @param delay the pause between attempts
  */
 public record RetrySettings(List<Expression> until, int retries, Duration delay) {
-    /** Ansible's default. */
+    /** The default number of retries, the same as in Ansible. */
     public static final int RETRIES = 3;
 
-    /** Ansible's default. */
+    /** The default delay between attempts, the same as in Ansible. */
     public static final Duration DELAY = Duration.ofSeconds(5);
 
     public RetrySettings {

@@ -29,7 +29,7 @@ import java.util.Set;
 public final class ScopeBuilder {
     private final Set<String> secrets;
 
-    /** Variables with a secret value in any layer, even an overridden one. */
+    /** The variables that have a secret value in at least one definition, even if that definition is overridden. */
     private final Set<String> hidden = new HashSet<>();
 
     private final Map<String, ValueType> types = new LinkedHashMap<>();
@@ -74,9 +74,9 @@ public final class ScopeBuilder {
     }
 
     /**
-     * Adds the {@code -e} variables as the last layer. Because the command line only has strings, a
-     * value is converted if the variable is a number or boolean elsewhere. Overriding a secret
-     * yields a secret.
+     * Adds the {@code -e} variables with the highest precedence. Command-line values are strings, so a value is
+     * converted if another definition makes the variable a number or a boolean. A value that overrides a secret is
+     * also treated as secret.
      */
     public VariableLayers.Layer extra(VariableLayers.Layer given, DiagnosticCollector problems) {
         List<InventoryVariable> variables = new ArrayList<>();
@@ -122,7 +122,8 @@ public final class ScopeBuilder {
     }
 
     /**
-     * Masks a variable's value in the source: the rest of its line and the indented lines below it.
+     * Masks a variable's value in source excerpts, from the variable's name to the end of the line and in the
+     * indented lines below.
      */
     public static void hideValue(SourceSpan name) {
         SourceText source = name.source();

@@ -9,11 +9,11 @@ import java.util.Optional;
 /**
  * A play's host order and batching.
  *
- * @param serial successive batch sizes, of which the last repeats; empty for all hosts at once
- * @param order sort key, ascending; re-evaluated after every batch
- * @param last hosts for which this is true go last; re-evaluated after every batch
- * @param partition the variable that splits hosts into independently rolled partitions
- * @param parallel how many partitions roll concurrently
+ * @param serial the sizes of successive batches, where the last size repeats; if empty, all hosts run at once
+ * @param order the key by which hosts are sorted in ascending order, re-evaluated after every batch
+ * @param last a condition that moves matching hosts to the end, re-evaluated after every batch
+ * @param partition the variable that splits hosts into partitions, each of which is rolled out independently
+ * @param parallel the number of partitions that are rolled out concurrently
  * @param soak how long a batch must stay healthy before the next one starts
  * @param confirm whether to prompt between batches
  * @param guard read-only tasks that must pass immediately before each disruption of a host
@@ -27,7 +27,7 @@ public record Strategy(
         Duration soak,
         boolean confirm,
         List<Task> guard) {
-    /** All hosts at the same time. */
+    /** The strategy that runs all hosts in a single batch. */
     public static final Strategy ALL_AT_ONCE = new Strategy(
             List.of(), Optional.empty(), Optional.empty(), Optional.empty(), 1, Duration.ZERO, false, List.of());
 
@@ -77,7 +77,7 @@ public record Strategy(
 
     /** The size of a batch. */
     public sealed interface Batch {
-        /** The number of hosts out of {@code all}, at least one. */
+        /** Returns the batch size for a total of {@code all} hosts. The result is at least one. */
         int of(int all);
 
         record Count(int hosts) implements Batch {

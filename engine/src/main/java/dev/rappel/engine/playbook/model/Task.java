@@ -54,7 +54,8 @@ public record Task(
     }
 
     /**
-     * Hashes only the location, which is nearly unique; the default would traverse every component.
+     * Hashes only the source location, which is nearly unique, because the default implementation would traverse
+     * every component.
      */
     @Override
     public int hashCode() {

@@ -26,12 +26,12 @@ public sealed interface TemplatedValue {
      */
     record Filled(Template template, ValueType wanted, SourceSpan span) implements TemplatedValue {}
 
-    /** An expression, or a condition where {@code wanted} is BOOL. */
+    /** A CEL expression. It is a condition if {@code wanted} is {@code BOOL}. */
     record Computed(Expression expression, ValueType wanted, SourceSpan span) implements TemplatedValue {}
 
     /**
-     * The value of an argument's fallback variable. On hosts where the variable is undefined, the
-     * argument's default applies.
+     * The value of the variable that supplies an argument when the task omits it. On hosts where the variable is
+     * undefined, the argument's default applies.
      */
     record Fallback(String variable, TemplatedValue value) implements TemplatedValue {
         @Override

@@ -17,7 +17,7 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Resolves any {@link TemplatedValue}, and lists the names that it uses. */
+/** Evaluates a {@link TemplatedValue} and lists the variables that it references. */
 public final class TemplatedValueEvaluator {
     private TemplatedValueEvaluator() {}
 
@@ -109,7 +109,7 @@ public final class TemplatedValueEvaluator {
         }
     }
 
-    /** The declared names that an input uses. */
+    /** Returns the names of the declared variables that an input references. */
     public static SequencedSet<String> names(TemplatedValue input) {
         SequencedSet<String> names = new TreeSet<>();
         each(input, leaf -> {

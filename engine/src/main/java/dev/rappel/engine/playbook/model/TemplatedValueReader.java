@@ -47,12 +47,12 @@ public final class TemplatedValueReader {
         };
     }
 
-    /** Reads a value that has a single source location for all its parts. */
+    /** Reads an already decoded value of any type, attributing all of its parts to the given source location. */
     Optional<TemplatedValue> any(Value value, SourceSpan place) {
         return read(TemplatedNodeFactory.of(value, place), ValueType.Simple.ANY);
     }
 
-    /** A condition, or several that must all be true. */
+    /** Reads a single condition, or a list of conditions that must all be true. */
     public Optional<List<Expression>> conditions(YamlNode node) {
         List<YamlNode> written = node instanceof YamlNode.Sequence list ? list.items() : List.of(node);
         List<Expression> compiled = new ArrayList<>();
@@ -86,8 +86,8 @@ public final class TemplatedValueReader {
     }
 
     /**
-     * Whether a string contains a template. Jinja statements count, so that they are rejected
-     * rather than sent to a host.
+     * Whether a string contains template syntax. Jinja statements also match, so that they are rejected rather than
+     * sent to a host.
      */
     private static boolean isTemplate(String text) {
         return text.contains("{{") || (text.contains("{%") && text.contains("%}"));

@@ -31,7 +31,7 @@ public final class TemplatedVariables {
     public record Compiled(Optional<TemplatedValue> input, DiagnosticCollector problems) {}
 
     /**
-     * @param nodes the YAML nodes of values, where available, for exact positions; keyed by
+     * @param nodes the YAML node of each variable's value, if available, used to report exact positions; keyed by
      *     identity
      * @param secrets the variables listed in the play's {@code secrets}
      */
@@ -105,8 +105,9 @@ public final class TemplatedVariables {
     }
 
     /**
-     * Registers a variable's own secrets for masking. Referenced secrets register themselves; a
-     * string built from them is usually long and mostly not secret.
+     * Registers the secrets that a variable itself defines for masking. A variable that only references a secret is
+     * not registered, because most of its text is usually not secret and the referenced secret is registered
+     * separately.
      *
      * @param value the variable's value on a host
      */

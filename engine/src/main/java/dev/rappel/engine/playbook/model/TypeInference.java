@@ -41,7 +41,10 @@ public final class TypeInference {
         };
     }
 
-    /** A lone {@code {{name}}} has the type of its variable; any other template is a string. */
+    /**
+     * Returns the type of a template. A single {@code {{name}}} tag can have any type, depending on the variable,
+     * whereas every other template is a string.
+     */
     private static ValueType templated(String text) {
         String trimmed = text.strip();
         boolean alone =
@@ -111,7 +114,10 @@ public final class TypeInference {
         };
     }
 
-    /** Any scalar converts to a string, and a string may parse as any scalar. */
+    /**
+     * Whether one scalar type may be convertible to another. Any scalar converts to a string, and a string may parse
+     * as any scalar.
+     */
     private static boolean scalar(ValueType actual, ValueType expected) {
         if (expected == ValueType.Simple.BOOL) {
             return actual == ValueType.Simple.BOOL || actual == ValueType.Simple.TEXT;

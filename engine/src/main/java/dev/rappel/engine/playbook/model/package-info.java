@@ -1,4 +1,6 @@
-/** Plays, tasks and strategies as the planner uses them, and the evaluation of their templated values. */
+/**
+ * The model of plays, tasks and strategies that the planner consumes, and the evaluation of their templated values.
+ */
 @NullMarked
 package dev.rappel.engine.playbook.model;
 

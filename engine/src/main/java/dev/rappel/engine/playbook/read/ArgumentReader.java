@@ -56,9 +56,9 @@ final class ArgumentReader {
     }
 
     /**
-     * Returns the arguments, which are incomplete if a problem was reported.
+     * Returns the task's arguments. The result is incomplete if an error was reported.
      *
-     * @param beside task-level entries that also hold arguments
+     * @param beside entries outside the module's own mapping that also hold arguments, such as {@code args}
      */
     SequencedMap<String, TemplatedValue> read(YamlNode.Entry task, List<YamlNode.Entry> beside) {
         int before = problems.size();
@@ -101,7 +101,8 @@ final class ArgumentReader {
     }
 
     /**
-     * Returns the value of the argument's fallback variable, located at the variable's definition.
+     * Returns the value of the variable that supplies an omitted argument. The value's source location is the
+     * variable's definition.
      */
     private Optional<TemplatedValue> fromVariable(DeclaredArgument argument) {
         return argument.variable()
@@ -205,7 +206,7 @@ final class ArgumentReader {
         return input;
     }
 
-    /** Accepts a single element in place of a list, as Ansible does. */
+    /** Reads an argument's value. As in Ansible, a single element is accepted in place of a list. */
     private Optional<TemplatedValue> value(YamlNode node, ValueType type) {
         if (!(TypeInference.open(type) instanceof ValueType.Items)
                 || !(node instanceof YamlNode.Scalar scalar)
@@ -288,7 +289,7 @@ final class ArgumentReader {
                 module.anyName().isPresent()
                         ? unknown
                         : known.isEmpty()
-                                ? unknown.note("it takes no arguments")
+                                ? unknown.note("the module takes no arguments")
                                 : unknown.note("valid arguments: " + String.join(", ", known)));
     }
 

@@ -111,7 +111,10 @@ public enum DocumentKind {
                                 .allMatch(e -> GROUP_WORDS.contains(e.key().text())));
     }
 
-    /** Classifies invalid YAML: it is a playbook if the first line begins with a dash. */
+    /**
+     * Classifies a file that is not valid YAML. The file is assumed to be a playbook if its first line begins with a
+     * dash.
+     */
     private static DocumentKind unreadable(Optional<SourceText> source) {
         if (source.isEmpty()) {
             return PLAYBOOK;

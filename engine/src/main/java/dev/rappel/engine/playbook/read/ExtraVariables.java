@@ -21,7 +21,7 @@ import java.util.OptionalInt;
  * contain spaces), {@code @FILE}, or a YAML or JSON mapping.
  */
 public final class ExtraVariables {
-    /** The source name of variables given directly on the command line. */
+    /** The name shown in place of a file name for variables given directly on the command line. */
     static final String COMMAND_LINE = "-e";
 
     private ExtraVariables() {}
@@ -109,7 +109,7 @@ public final class ExtraVariables {
 
     private static Diagnostic unclosed(SourceSpan word, int quote) {
         return Diagnostic.error(PlaybookErrorCode.EXTRA_VARIABLE, "unclosed quote", word.part(quote, quote + 1))
-                .help("close it, or give the value as a mapping: `-e '{\"NAME\": \"it is\"}'`");
+                .help("close the quote, or give the value as a mapping: `-e '{\"NAME\": \"it is\"}'`");
     }
 
     /** Splits on unquoted whitespace, as a shell does. An unclosed quote extends to the end. */

@@ -25,9 +25,7 @@ final class HostIndependentValues {
     private final Map<String, Value> values = new LinkedHashMap<>();
     private final NameScope scope;
 
-    /**
-     * @param layers lowest precedence first
-     */
+    /** @param layers the available variables, in increasing order of precedence */
     HostIndependentValues(List<VariableLayers.Layer> layers) {
         List<NameScope.Declared> declared = new ArrayList<>();
         for (VariableLayers.Layer layer : layers) {

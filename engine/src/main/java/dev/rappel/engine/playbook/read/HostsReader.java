@@ -36,10 +36,12 @@ final class HostsReader {
     }
 
     /**
-     * @param pattern empty if invalid or missing
+     * The result of selecting a play's hosts.
+     *
+     * @param pattern the host pattern, or empty if it is invalid or missing
      * @param hosts the selected hosts
-     * @param leftOut the diagnostic if {@code --limit} excludes every host; such a play is skipped
-     *     as long as another play has hosts
+     * @param leftOut the diagnostic to report if {@code --limit} excludes every host; such a play is skipped as long
+     *     as another play has hosts
      */
     record Selected(Optional<String> pattern, List<Host> hosts, Optional<Diagnostic> leftOut) {
         static final Selected NONE = new Selected(Optional.empty(), List.of());

@@ -18,7 +18,7 @@ final class IncludeConditionReader {
     private final NameUses nameUses;
     private final DiagnosticCollector problems;
 
-    /** Cached so that all tasks of an included file share one condition. */
+    /** The includes read so far, cached so that all tasks of an included file share one condition. */
     private final Map<String, ConditionalInclude> known = new HashMap<>();
 
     IncludeConditionReader(TaskVariablesReader names, NameUses nameUses, DiagnosticCollector problems) {

@@ -17,7 +17,7 @@ final class IncludeResolver {
     /** The maximum nesting depth of includes. */
     static final int MAX_DEPTH = 20;
 
-    /** The maximum number of tasks after expansion, which nested includes can multiply. */
+    /** The maximum number of tasks after includes are expanded. Nested includes can multiply the task count. */
     static final int MAX_TASKS = 20_000;
 
     private static final String INCLUDE = "include_tasks";
@@ -143,8 +143,8 @@ final class IncludeResolver {
     }
 
     /**
-     * Keeps an unsupported {@code block} so that it is reported, and still checks the tasks inside
-     * it.
+     * Handles the unsupported {@code block} keyword by adding both the block, so that it is reported later, and its
+     * nested tasks, so that they are still checked. Returns false if the task is not a block.
      */
     private boolean block(YamlNode.Mapping task, Trail trail, List<TaskDraft> tasks) {
         if (task.entry("block").isEmpty()) {

@@ -74,7 +74,7 @@ final class KeywordValueReader {
                 .filter(t -> !t.isEmpty());
     }
 
-    /** Returns a play's title, unrendered if it depends on the host. */
+    /** Returns a play's title. A title whose template depends on the host is returned unrendered. */
     Optional<String> title(YamlNode node) {
         return node instanceof YamlNode.Scalar template && TemplatedValueReader.holdsTemplate(node)
                 ? shared.fill(template, new DiagnosticCollector()).or(() -> Optional.of(template.text()))

@@ -217,7 +217,7 @@ final class PlayReader {
         return new PlayDraft(draft.node(), draft.directory(), draft.imports(), tasks, draft.guard());
     }
 
-    /** Rejects retries: waiting would make the guard's result stale. */
+    /** Rejects a guard task that has retries, because waiting would make the guard's result stale. */
     private void checkGuard(Task task) {
         if (task.retry().isPresent()) {
             problems.add(Diagnostic.error(PlaybookErrorCode.STRATEGY, "a `guard` task cannot be retried", task.span())
@@ -296,8 +296,8 @@ final class PlayReader {
     }
 
     /**
-     * Rejects {@code become_user} without {@code become}. Ansible silently ignores it and runs the
-     * task as the wrong user.
+     * Rejects {@code become_user} without {@code become}. Ansible silently ignores {@code become_user} in that case
+     * and runs the task as the wrong user.
      */
     private void becomeUserAlone(YamlNode.Mapping play, NameScope scope) {
         Optional<YamlNode.Entry> user = play.entry("become_user");

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads a play's own variables: {@code defaults}, {@code vars}, {@code vars_files}, and those of
- * enclosing imports.
+ * Reads a play's own variables from its {@code defaults}, {@code vars} and {@code vars_files}, and from the enclosing
+ * imports.
  */
 final class PlayVariablesReader {
     private static final VariableOrigin DEFAULTS = new VariableOrigin(VariableOrigin.Kind.DEFAULTS, "");
@@ -119,7 +119,7 @@ final class PlayVariablesReader {
     /**
      * Reads a variables file.
      *
-     * @param extra the {@code -e} variables, which the path may reference along with the play's
+     * @param extra the {@code -e} variables, which the file's path may reference in addition to the play's variables
      */
     void file(YamlNode node, Path directory, VariableLayers.Layer extra) {
         if (!(node instanceof YamlNode.Scalar path) || DiagnosticPhrases.isNothing(node)) {

@@ -13,9 +13,9 @@ import java.util.Optional;
 /**
  * The inputs for reading a playbook.
  *
- * @param inventory if empty, there are no hosts and only the playbook's own variables are defined
+ * @param inventory the inventory; if empty, there are no hosts and only the playbook's own variables are defined
  * @param limit restricts each play's hosts; empty for no restriction
- * @param extra the {@code -e} variables; later ones win
+ * @param extra the {@code -e} variables, where later definitions override earlier ones
  * @param tags selects the tasks to run
  */
 public record PlaybookContext(

@@ -29,8 +29,8 @@ final class PlaybookFileLoader {
      *
      * @param name the name shown in messages
      * @param real the canonical path, which identifies the file
-     * @param directory the directory against which its relative paths are resolved
-     * @param root the content; empty if reading failed, which has been reported
+     * @param directory the directory against which the file's relative paths are resolved
+     * @param root the file's content, or empty if a read error was reported
      */
     record Opened(String name, Path real, Path directory, Optional<YamlNode> root) {}
 

@@ -48,7 +48,7 @@ public final class PlaybookReader {
     /**
      * Reads a playbook from source text.
      *
-     * @param file its real or nominal path; relative paths are resolved against its directory
+     * @param file the playbook's path, which need not exist; relative paths are resolved against its directory
      */
     public Playbook read(SourceText source, Path file) {
         PlaybookFileLoader files = new PlaybookFileLoader();

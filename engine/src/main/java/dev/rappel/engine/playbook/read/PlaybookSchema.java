@@ -126,8 +126,8 @@ public final class PlaybookSchema {
     }
 
     /**
-     * Ansible's aliases are declared as patterns, so that editors accept them without suggesting
-     * them.
+     * Returns the schema of a module's arguments. Ansible's aliases are declared as patterns, so that editors accept
+     * them without suggesting them.
      */
     private static ObjectNode module(ModuleSpec<?> module) {
         ObjectNode node = JSON.objectNode().put("description", module.doc());

@@ -157,8 +157,8 @@ final class StrategyReader {
     }
 
     /**
-     * Only scalars can partition hosts. Checked at load time because at run time all hosts would
-     * fall into one partition and go down together.
+     * Whether a variable of this type can partition hosts, which only scalars can. This is checked at load time
+     * because, with any other type, all hosts would fall into one partition at run time and go down together.
      */
     private static boolean isPartitionKey(ValueType type) {
         return !(TypeInference.open(type) instanceof ValueType.Fields

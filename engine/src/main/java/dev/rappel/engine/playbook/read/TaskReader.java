@@ -197,8 +197,8 @@ final class TaskReader {
     }
 
     /**
-     * In a loop, {@code until} is evaluated after each iteration and sees only that iteration's
-     * result.
+     * Returns the local variables visible to {@code until}. In a loop, {@code until} is evaluated after each
+     * iteration, so the registered variable holds only that iteration's result.
      */
     private List<NameScope.Declared> ownResult(YamlNode.Mapping node, Given given, List<NameScope.Declared> local) {
         List<NameScope.Declared> names = new ArrayList<>(local);
@@ -215,8 +215,8 @@ final class TaskReader {
     }
 
     /**
-     * Returns the {@code register} name. {@code VariablesSetByTasks} has already reported an
-     * invalid one.
+     * Returns the variable name given to {@code register}, or empty if it is invalid. Invalid names are reported by
+     * {@code VariablesSetByTasks}.
      */
     private Optional<String> registered(YamlNode node) {
         if (!(node instanceof YamlNode.Scalar name)) {
@@ -228,8 +228,8 @@ final class TaskReader {
     }
 
     /**
-     * Rejects {@code become_user} without {@code become}. Ansible silently ignores it and runs the
-     * task as the wrong user.
+     * Rejects {@code become_user} without {@code become}. Ansible silently ignores {@code become_user} in that case
+     * and runs the task as the wrong user.
      */
     private void becomeUserAlone(TaskDraft draft, BecomeSettings play) {
         boolean hasBecome = play.wanted().isPresent()

@@ -30,7 +30,7 @@ final class TaskVariablesReader {
     private final NameUses nameUses;
     private final DiagnosticCollector problems;
 
-    /** Cached so that tasks with the same local variables share one scope and compiler. */
+    /** A cache of scopes, so that tasks with the same local variables share one scope and compiler. */
     private final Map<List<NameScope.Declared>, NameScope> scopes = new HashMap<>();
 
     TaskVariablesReader(
@@ -41,7 +41,7 @@ final class TaskVariablesReader {
         this.problems = problems;
     }
 
-    /** The variables that were read, highest precedence last. */
+    /** The variables of a task and its includes, in increasing order of precedence. */
     record Found(List<VariableLayers.Layer> layers, List<NameScope.Declared> names) {}
 
     /** Returns the play's scope extended with local variables. */
