@@ -132,17 +132,17 @@ public sealed interface Event {
     record ActEnded(
             Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took, Optional<Receipt> receipt)
             implements Event {
-        /** The end of an act that does not complete a change. */
+        /** Creates the event for an act that is not the last of its change. */
         public ActEnded(Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took) {
             this(at, place, number, act, remedy, took, Optional.empty());
         }
     }
 
     /**
-     * What a resumed run needs to skip a finished change. Only the journal has it.
+     * The data that a resumed run needs to skip a finished change. It is written only to the journal.
      *
      * @param arguments the digest of the task's arguments
-     * @param done what the acts returned
+     * @param done the results of the acts
      */
     record Receipt(String arguments, Value.MapValue done) {}
 
@@ -159,7 +159,7 @@ public sealed interface Event {
 
     record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took) implements Event {}
 
-    /** A task failed on a host, which is rolled back next. */
+    /** A task has failed on a host. A rollback of the host follows. */
     record TaskFailed(Instant at, TaskPlace place, Failure failure) implements Event {}
 
     record UndoStarted(Instant at, String host, int acts) implements Event {}
@@ -179,7 +179,9 @@ public sealed interface Event {
         }
     }
 
-    /** The way to roll back the run has changed; {@code rollback} is empty if there is none. */
+    /**
+     * The instructions for rolling back the run have changed. {@code rollback} is empty if no rollback is available.
+     */
     record RollbackChanged(Instant at, Optional<RollbackRecipe> rollback) implements Event {}
 
     record SoakStarted(Instant at, int play, Duration time) implements Event {}
@@ -243,8 +245,7 @@ public sealed interface Event {
         DONE,
         UNTOUCHED,
         /**
-         * The run ended partway through this host, which is in neither its old nor its desired
-         * state.
+         * The run ended while this host was being changed, leaving it in neither its original nor its desired state.
          */
         PARTLY,
         PUT_BACK,

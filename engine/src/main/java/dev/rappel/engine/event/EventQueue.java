@@ -19,7 +19,7 @@ final class EventQueue {
     private final EventListener listener;
     private final AtomicLong delivered = new AtomicLong();
 
-    /** At most one thread, which exits when idle. */
+    /** An executor with at most one thread, which exits when idle. */
     private final Executor executor = new ThreadPoolExecutor(
             0,
             1,

@@ -169,7 +169,10 @@ final class FirstJournalFormat {
                 .help(line.text("help"));
     }
 
-    /** Either one of the change's acts, by its number, or a guard's remedy. */
+    /**
+     * Returns the act that a journal line refers to, which is either a numbered act of the change or a guard's
+     * remedy.
+     */
     private Act act(EventFieldReader line) {
         return line.optionalText("remedy").isPresent()
                 ? line.act("remedy")

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Tasks that a run did not reach and a new run would skip, because they depend on whether an earlier task
- * changed something, like a reload after a configuration change. Only a resumed run still
- * reports that earlier task as changed.
+ * The pending tasks of a stopped run that a new run would skip. These tasks run only if an earlier task reports a
+ * change, such as a reload after a configuration change. Only a resumed run still reports the earlier task as
+ * changed.
  *
  * @param tasks one line per task and host
  * @param changes the changes that these tasks depend on

@@ -80,7 +80,10 @@ public final class NextCommands {
                 rollback.inputs()));
     }
 
-    /** An argument that sets other variables too must be kept; later ones override it. */
+    /**
+     * Whether an {@code -e} argument sets only this variable. An argument that also sets other variables must be
+     * kept, and is overridden by later arguments.
+     */
     private static boolean setsOnly(String extra, String name) {
         return extra.startsWith(name + "=") && extra.indexOf('=', name.length() + 1) < 0;
     }
@@ -114,7 +117,10 @@ public final class NextCommands {
         return request.playbooks().stream().map(this::locate).toList();
     }
 
-    /** Falls back on the bare name, which selects the shipped playbook. */
+    /**
+     * Returns the path of the named playbook in the directory of the run's playbook. If no such file exists, returns
+     * the bare name, which selects the bundled playbook.
+     */
     private String besidePlaybook(String name) {
         return playbooks().stream()
                 .map(playbook -> Path.of(playbook).resolveSibling(name))
@@ -125,8 +131,8 @@ public final class NextCommands {
     }
 
     /**
-     * Returns the path as given if it still refers to the file that the plan read, and otherwise
-     * the absolute path: in another directory the same name may be another cluster's inventory.
+     * Returns the path as given if it still refers to the file that the plan read, and otherwise the absolute path.
+     * In a different working directory, the same relative path could refer to another cluster's inventory.
      */
     private String locate(String given) {
         Path path = Path.of(given).normalize();

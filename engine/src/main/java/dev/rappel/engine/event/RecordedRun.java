@@ -39,7 +39,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         /**
          * The run exited on its own.
          *
-         * @param failure why it did not complete its plan, if it did not
+         * @param failure the error that ended the run, or empty if it completed its plan
          */
         record Ended(Optional<Failure> failure) implements State {}
     }
@@ -73,12 +73,12 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return start.plan();
     }
 
-    /** The time at which its plan was approved. */
+    /** Returns the time at which the run's plan was approved. */
     public Instant began() {
         return start.at();
     }
 
-    /** The time of its last event. */
+    /** Returns the time of the run's last event. */
     public Instant last() {
         return events.getLast().at();
     }
@@ -101,7 +101,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return RunState.after(events).missed();
     }
 
-    /** Returns the run's final event, synthesized even if the journal has none. */
+    /** Returns the run's final event, synthesizing one if the journal has none. */
     public Event.RunEnded summary(ZoneId zone) {
         return new Event.RunEnded(last(), name(), hosts(), failure(zone), next(), took());
     }
@@ -201,8 +201,8 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     }
 
     /**
-     * Whether the run's process is alive. A process that started after the run has merely reused
-     * the PID, and a zombie has a PID but no command.
+     * Whether the run's process is alive. Returns false for a zombie, and for a newer process that has reused the
+     * PID.
      */
     private static boolean isAlive(long pid, Instant began) {
         return ProcessHandle.of(pid)

@@ -16,15 +16,15 @@ import java.util.Optional;
 /**
  * Derives the {@link ResumeState} from a journal.
  *
- * <p>A change is finished once its last modifying act has ended. For one that was only started, the
- * module observes the host and decides.
+ * <p>A change is finished once its last modifying act has ended. For an unfinished change, the module observes the
+ * host to determine what is left to do.
  */
 final class ResumeStateReader {
     private final Plan plan;
     private final List<FinishedChange> finished;
     private final List<ResumeState.TaskResult> results;
 
-    /** The modifying acts that have ended in changes that are not finished yet. */
+    /** The completed modifying acts of each unfinished change. */
     private final Map<Event.TaskPlace, List<Act>> ended = new HashMap<>();
 
     private ResumeStateReader(Plan plan) {

@@ -119,7 +119,7 @@ public final class RunState {
         }
     }
 
-    /** Resets a host that finished an earlier play, as it has work again. */
+    /** Resets the status of a host that finished an earlier play and is now starting another. */
     private void enterPlay(String name) {
         HostState host = of(name);
         if (host.status == HostStatus.DONE) {
@@ -150,7 +150,7 @@ public final class RunState {
         }
     }
 
-    /** A failed task stays open until it is rolled back. */
+    /** Records the end of a task. A failed task counts as unfinished until it is rolled back. */
     private void end(TaskPlace place, TaskEnd end) {
         HostState host = of(place.host());
         host.ends.merge(end, 1, Integer::sum);
@@ -171,7 +171,7 @@ public final class RunState {
         return unreachable && before == HostStatus.UNREACHABLE ? HostStatus.UNREACHABLE : HostStatus.STUCK;
     }
 
-    /** The plan of a run that has started. */
+    /** Returns the run's plan. The run must have started. */
     public synchronized Plan plan() {
         return plan.orElseThrow();
     }

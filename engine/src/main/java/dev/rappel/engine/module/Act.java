@@ -82,29 +82,29 @@ public record Act(
                 Stream.<Effect>concat(effects.stream(), more.stream()).toList());
     }
 
-    /** Returns this act with {@link Effect#details}. */
+    /** Returns a copy with the given {@link Effect#details}. */
     public Act detailing(Map<String, String> details) {
         return declaring(List.of(new ActDetails(details)));
     }
 
-    /** The {@link Effect#details} of all its effects. */
+    /** Returns the merged {@link Effect#details} of this act's effects. */
     public SortedMap<String, String> details() {
         SortedMap<String, String> details = new TreeMap<>();
         effects.forEach(effect -> details.putAll(effect.details()));
         return details;
     }
 
-    /** Whether it applies to whichever host holds a role; see {@link Approval#FOLLOWS_ROLE}. */
+    /** Whether this act targets whichever host holds a role, such as leader. See {@link Approval#FOLLOWS_ROLE}. */
     public boolean followsRole() {
         return effects.contains(Approval.FOLLOWS_ROLE);
     }
 
-    /** Whether it declares a {@link ServiceStart}. */
+    /** Whether this act declares a {@link ServiceStart}. */
     public boolean startsService() {
         return effects(ServiceStart.class).findAny().isPresent();
     }
 
-    /** Returns its effects of the given type, in order. */
+    /** Returns this act's effects of the given type, in order. */
     public <E extends Effect> Stream<E> effects(Class<E> type) {
         return effects.stream().filter(type::isInstance).map(type::cast);
     }

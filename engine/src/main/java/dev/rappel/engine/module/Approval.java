@@ -1,6 +1,6 @@
 package dev.rappel.engine.module;
 
-/** Widens the approval of an act beyond that exact act on that exact host. */
+/** Extends the approval of a planned act to variants of the act or to other hosts. */
 public enum Approval implements Effect {
     /**
      * The act applies to whichever host holds a role at the time, as a leadership transfer does. It

@@ -47,16 +47,16 @@ public sealed interface Change<S> {
     enum Lifted {
         NEVER,
         /**
-         * Only unpredictable changes, such as a user's command. The known effects of acts are
+         * Only unpredictable changes, such as a user's command, can remove the blocker. The known effects of acts are
          * already in the predicted state.
          */
         BY_PROGRAMS,
         /**
-         * Only results of earlier tasks. The blocker comes from the task's inputs, which are final
-         * unless they use such a result.
+         * Only the results of earlier tasks can remove the blocker. It is caused by the task's inputs, which cannot
+         * change unless they use such a result.
          */
         BY_RESULTS,
-        /** Any change. */
+        /** Any earlier change may remove the blocker. */
         BY_ACTS
     }
 }

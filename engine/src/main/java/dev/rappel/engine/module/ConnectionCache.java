@@ -24,7 +24,7 @@ public final class ConnectionCache implements AutoCloseable {
 
     private record Entry(Object of, AutoCloseable thing) {}
 
-    /** The slot for one name. Creating its entry requires the lock; evicting it does not. */
+    /** Holds the entry for one name. The lock is required to create the entry, but not to evict it. */
     private static final class Slot {
         private final ReentrantLock making = new ReentrantLock();
         private final AtomicReference<@Nullable Entry> thing = new AtomicReference<>();
@@ -78,8 +78,8 @@ public final class ConnectionCache implements AutoCloseable {
     }
 
     /**
-     * Evicts all entries immediately. It does not wait for one that is being created, because that
-     * may need a lock that the caller holds.
+     * Evicts all entries immediately. Does not wait for an entry that is being created, because its creation may need
+     * a lock that the caller holds.
      *
      * @return an action that closes the evicted entries, which may be slow
      */

@@ -1,8 +1,8 @@
 package dev.rappel.engine.module;
 
 /**
- * What an act interrupts, and for how long. The engine passes it to the service guards, each of
- * which works out whether one of its members goes down with the target.
+ * What an act interrupts, and for how long. The engine passes this to each service guard, which determines whether
+ * the interruption takes down a member of its service.
  */
 public record Disruption(Target target, Extent extent) implements Effect {
     /** Something on a host that can be interrupted. */
@@ -23,11 +23,11 @@ public record Disruption(Target target, Extent extent) implements Effect {
 
     /** How long the target is down. */
     public enum Extent {
-        /** It is running again when the act finishes, as after a restart or a reboot. */
+        /** The target is running again when the act finishes, as after a restart or a reboot. */
         TEMPORARY,
-        /** It stays down until a later act starts it. */
+        /** The target stays down until a later act starts it. */
         LASTING,
-        /** Temporary or lasting; this can only be observed afterwards, as with a user's command. */
+        /** Whether the target stays down is known only afterwards, as with a user's command. */
         UNKNOWN,
         /**
          * The act deliberately takes the whole service down, as a restore does. Service guards are

@@ -11,9 +11,9 @@ import java.util.Map;
  */
 public interface Effect {
     /**
-     * The values that an operator approves with the act, such as the versions before and after.
-     * Never wording, measurements or secrets. If any effect of an act has details, plans and runs
-     * compare those instead of the act's steps.
+     * Returns the values that an operator approves with the act, such as the old and new versions. They must not
+     * include display text, measurements or secrets. If any effect of an act has details, the engine compares acts by
+     * their details instead of their steps.
      */
     default Map<String, String> details() {
         return Map.of();

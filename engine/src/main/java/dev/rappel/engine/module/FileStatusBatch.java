@@ -23,10 +23,13 @@ public final class FileStatusBatch {
      */
     private static final Pattern PATH = Pattern.compile("(?!/(?:proc|sys|dev)/)/[A-Za-z0-9/._+-]{1,1000}");
 
-    /** Keeps the command well below the argument length limit. */
+    /** The maximum number of files, which keeps the command well below the argument length limit. */
     private static final int MAX_FILES = 500;
 
-    /** For larger files, the cost of a separate process is negligible. */
+    /**
+     * The size of the largest file to hash in the batch. For larger files, the cost of a separate process is
+     * negligible.
+     */
     private static final int MAX_HASHED_BYTES = 65536;
 
     private FileStatusBatch() {}

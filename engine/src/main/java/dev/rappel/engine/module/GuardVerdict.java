@@ -9,7 +9,7 @@ public sealed interface GuardVerdict {
     /** Allows a disruption whatever happens on other hosts. */
     Allowed UNCONDITIONAL = new Allowed(ModuleCall.nothing(), false, List.of());
 
-    /** The observed values by name, kept in the journal as evidence. No decision reads them. */
+    /** Returns the observed values by name. They are recorded in the journal for diagnosis only. */
     Value.MapValue seen();
 
     /**
@@ -24,7 +24,7 @@ public sealed interface GuardVerdict {
             warnings = List.copyOf(warnings);
         }
 
-        /** A verdict that relies on the host's peers staying up. */
+        /** Creates a verdict that is valid only while the host's peers stay up. */
         public Allowed(Value.MapValue seen) {
             this(seen, true, List.of());
         }
@@ -42,7 +42,7 @@ public sealed interface GuardVerdict {
             this(reason, why, help, seen, Optional.empty());
         }
 
-        /** A denial by a precondition of the module or the play. */
+        /** Creates a denial caused by an unmet precondition of the module or the play. */
         public Denied(String why, String help, Value.MapValue seen) {
             this(Reason.PRECONDITION, why, help, seen);
         }
@@ -52,7 +52,7 @@ public sealed interface GuardVerdict {
     enum Reason {
         /** Other members are unhealthy; they may recover. */
         PEERS_UNHEALTHY,
-        /** The cluster is too small to spare a member, or would be after the planned stops. */
+        /** The cluster is too small to tolerate losing a member, either now or after the planned stops. */
         TOO_FEW_MEMBERS,
         /** The member leads the cluster. */
         LEADER,

@@ -88,10 +88,10 @@ public interface HostAccess {
     default void reportProgress(String what) {}
 
     /**
-     * Has the service guards check the members that the current act has interrupted. An act that
-     * waits for the host's services calls this on each poll.
+     * Asks the service guards to check the members that the current act has interrupted. An act that waits for the
+     * host's services calls this on each poll.
      *
-     * @throws Failure of kind FAILED if a member will not come up
+     * @throws Failure of kind FAILED if a member has failed to start
      */
     default void checkInterruptedMembers() throws Failure, InterruptedException {}
 

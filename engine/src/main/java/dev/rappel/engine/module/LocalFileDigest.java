@@ -19,7 +19,7 @@ public final class LocalFileDigest {
     /** Up to this size, hashing a file is as fast as a cache lookup. */
     private static final int MAX_UNCACHED_BYTES = 256 * 1024;
 
-    /** Two writes within one kernel clock tick get the same timestamp. */
+    /** The assumed resolution of file timestamps. Two writes within this interval may get the same timestamp. */
     private static final Duration TICK = Duration.ofMillis(100);
 
     private static final int DIGITS = 64;

@@ -28,9 +28,9 @@ public interface Module<A extends Record, S> {
     ObservationMethod<S> observe(ModuleCall<A> call);
 
     /**
-     * Predicts the state after earlier tasks have performed these acts on the host. Used for
-     * planning, and to compare a rolled-back host with its original state. Pure. Returns the
-     * observed state if none of the acts affects this module.
+     * Predicts the state after earlier tasks have performed these acts on the host. Used for planning, and to compare
+     * a rolled-back host with its original state. Returns the observed state if none of the acts affects this module.
+     * Has no side effects.
      *
      * @param earlier the acts planned so far for this host, oldest first
      */
@@ -58,16 +58,16 @@ public interface Module<A extends Record, S> {
     }
 
     /**
-     * Whether this call may modify a host; pure. Only read-only calls are allowed in a play's
-     * guard.
+     * Whether this call may modify a host. Only read-only calls are allowed in a play's guard. This method has no
+     * side effects.
      */
     default boolean mayChangeHost(ModuleCall<A> call) {
         return true;
     }
 
     /**
-     * Whether the result selects a phase of a procedure that cannot be derived from the hosts'
-     * state alone. A resumed run then passes the earlier result as {@link ModuleCall#resumed}.
+     * Whether the result selects the current phase of a multi-phase procedure, and that phase cannot be derived from
+     * the hosts' state alone. If so, a resumed run passes the earlier result as {@link ModuleCall#resumed}.
      */
     default boolean choosesPhase() {
         return false;
@@ -81,7 +81,9 @@ public interface Module<A extends Record, S> {
         return false;
     }
 
-    /** Computes the change. Pure: the same state and call always give the same result. */
+    /**
+     * Computes the change that brings the host to the desired state. Must be deterministic and have no side effects.
+     */
     Change<S> diff(S state, ModuleCall<A> call);
 
     /**
@@ -96,32 +98,34 @@ public interface Module<A extends Record, S> {
     }
 
     /**
-     * Returns how long to wait for a host that was lost during an act to reach the desired state by
-     * itself, for example by booting and starting the service. Pure. Zero means that it will not,
-     * so the act has failed and is rolled back.
+     * Returns how long to wait, after a connection loss during an act, for the host to reach the desired state by
+     * itself, for example by booting and starting the service. If the duration is zero, the act fails and is rolled
+     * back. Has no side effects.
      *
-     * @param state the state observed after reconnecting, which is not the desired one
+     * @param state the state observed after reconnecting, which differs from the desired state
      */
     default Duration settlingTime(S state, ModuleCall<A> call) {
         return Duration.ZERO;
     }
 
     /**
-     * Identifies the process that the task must keep running, such as {@code process 812}; pure. If
-     * one of the task's acts started it, it must be unchanged after the soak and at the end of the
-     * play and the run, or the host is rolled back. Empty if none is running or the task manages no
-     * process.
+     * Identifies the process that the task must keep running, such as {@code process 812}. If the task started the
+     * process, the same process must still be running after the soak time and at the end of the play and of the run,
+     * or the host is rolled back. Returns empty if no process is running or the task does not manage one. Has no side
+     * effects.
      */
     default Optional<String> process(S state, ModuleCall<A> call) {
         return Optional.empty();
     }
 
-    /** Computes the rollback of a change, which is journalled before its first act; pure. */
+    /**
+     * Computes the rollback of a change, which is written to the journal before the first act. Has no side effects.
+     */
     Undo undo(S before, ModuleCall<A> call, Change.Some<S> change);
 
     /**
-     * Returns a one-line reason why a rollback script failed, to follow a colon; pure. The script's
-     * last output is shown below it.
+     * Returns a one-line explanation of a rollback script's failure. The text is printed after a colon, above the
+     * script's last lines of output. Has no side effects.
      */
     default String undoFailure(ScriptResult reply) {
         return reply.err()
@@ -131,25 +135,25 @@ public interface Module<A extends Record, S> {
                 .orElse("a script exited with status " + reply.status());
     }
 
-    /** Returns the value for {@code register}, of the type that the spec declares; pure. */
+    /** Returns the value for {@code register}, of the type that the spec declares. Has no side effects. */
     Value.MapValue result(S state, ModuleCall<A> call);
 
-    /** Returns the declared facts that the state provides, by full name; pure. */
+    /** Returns the declared facts that the state provides, by full name. Has no side effects. */
     default Value.MapValue facts(S state) {
         return ModuleCall.nothing();
     }
 
     /**
-     * Returns the variables that the task sets on its host for later tasks, in both plans and runs;
-     * pure. Their names must appear in the task, so that they are known before it runs.
+     * Returns the variables that the task sets on its host for later tasks, in both plans and runs. Their names must
+     * appear in the task, so that they are known before it runs. Has no side effects.
      */
     default Value.MapValue variables(S state, ModuleCall<A> call) {
         return ModuleCall.nothing();
     }
 
     /**
-     * Returns a message from the playbook's author to show when the task succeeds; pure. Empty for
-     * nearly all modules.
+     * Returns a message from the playbook's author to show when the task succeeds. Most modules return empty. Has no
+     * side effects.
      */
     default Optional<Message> message(S state, ModuleCall<A> call) {
         return Optional.empty();
@@ -188,10 +192,10 @@ public interface Module<A extends Record, S> {
     }
 
     /**
-     * Checks whether the target of an act may be interrupted again to roll it back, and whether the
-     * previous state can still be restored: an old binary may not read data that the new one has
-     * written. Called if {@link #guard} relied on other hosts to allow the act. A denial leaves the
-     * host as it is, and its help explains how to complete the change from there.
+     * Checks whether the target of an act may be interrupted again for a rollback, and whether the previous state can
+     * still be restored. For example, an old binary may be unable to read data written by the new version. Called
+     * only if the approval from {@link #guard} depended on other hosts. A denial leaves the host as it is, and must
+     * explain in its help text how to complete the change.
      */
     default GuardVerdict guardUndo(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         return guard(host, call, act);

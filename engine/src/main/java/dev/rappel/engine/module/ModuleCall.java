@@ -93,7 +93,7 @@ public record ModuleCall<A extends Record>(
         return values;
     }
 
-    /** Returns a copy with the result of its acts. */
+    /** Returns a copy with the given result of this call's acts. */
     public ModuleCall<A> done(Value.MapValue given) {
         return new ModuleCall<>(
                 args, judged, values, contents, secret, Optional.of(given), elsewhere, resumed, excludedHosts);

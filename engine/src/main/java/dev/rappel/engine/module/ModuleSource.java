@@ -10,6 +10,6 @@ public interface ModuleSource {
     /** Returns the name used in messages, such as {@code rappel's own modules}. */
     String name();
 
-    /** Returns its modules, in any order. */
+    /** Returns the modules of this source, in any order. */
     List<ModuleRegistration> modules();
 }

@@ -46,7 +46,7 @@ public final class Modules {
         return new Modules(from(ServiceLoader.load(ModuleSource.class)).byName, () -> InstalledGuards.ALL);
     }
 
-    /** Loaded on first use: most commands interrupt nothing. */
+    /** Holds the installed service guards, which are loaded lazily because most commands do not need them. */
     private static final class InstalledGuards {
         static final List<ServiceGuard> ALL = ServiceLoader.load(ServiceGuard.class).stream()
                 .map(ServiceLoader.Provider::get)

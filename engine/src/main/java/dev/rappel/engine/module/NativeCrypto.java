@@ -17,7 +17,7 @@ public final class NativeCrypto extends Provider {
 
     private static final Set<String> BULK = Set.of("Cipher AES/GCM/NoPadding", "MessageDigest SHA-256");
 
-    /** Initialized lazily, because that takes tens of milliseconds. */
+    /** Holds the provider, which is initialized lazily because loading it takes tens of milliseconds. */
     private static final class Loaded {
         static final Optional<Provider> PROVIDER = load();
 

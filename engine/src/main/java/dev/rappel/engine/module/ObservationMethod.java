@@ -22,7 +22,7 @@ public sealed interface ObservationMethod<S> {
     /** A state that follows from the arguments, without querying the host. */
     record Known<S>(S state) implements ObservationMethod<S> {}
 
-    /** Parses a script's result into a state; pure. */
+    /** Parses a script's result into a state, without side effects. */
     @FunctionalInterface
     interface Reader<S> {
         /** Throws if the result is unexpected, such as "permission denied". */

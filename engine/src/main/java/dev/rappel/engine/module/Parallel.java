@@ -56,7 +56,7 @@ public final class Parallel {
     /**
      * Returns the results in item order.
      *
-     * @throws Failure the first in item order, after all items have finished
+     * @throws Failure the failure of the earliest failed item in the list, thrown after all items have finished
      */
     public <T, R> List<R> map(List<T> all, Work<T, R> work) throws Failure, InterruptedException {
         if (all.size() == 1) {
@@ -101,10 +101,10 @@ public final class Parallel {
     }
 
     /**
-     * Runs all tasks concurrently and returns their results in order. The first failure interrupts
-     * the others.
+     * Runs all tasks concurrently and returns their results in order. If a task fails, the other tasks are
+     * interrupted.
      *
-     * @throws Failure the first to occur
+     * @throws Failure the first failure to occur
      */
     public static <R> List<R> untilFailure(Collection<? extends Piece<R>> pieces) throws Failure, InterruptedException {
         // Closing the executor waits for interrupted tasks to finish their cleanup.

@@ -11,7 +11,7 @@ import java.util.function.Function;
  */
 public interface RollbackAdvisor {
     /**
-     * Returns the rollback of a run that stops in this play; empty if the play is not recognised.
+     * Returns the rollback instructions for a run that stops in this play, or empty if the play is not recognised.
      *
      * @param modules the names of the modules that the play uses
      * @param variables the play's variables and registered results on its first host

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How to undo what a run has changed so far: a playbook to run with the same inventory and limit.
+ * Instructions for undoing a run's changes, in the form of a playbook to run with the same inventory and limit.
  *
- * @param playbook a file name, looked up beside the run's playbook; empty for the run's own
- * @param variables {@code NAME=VALUE} arguments for {@code -e}, which override the run's
+ * @param playbook a file name, looked up in the directory of the run's playbook, or empty to use the run's playbook
+ * @param variables {@code NAME=VALUE} arguments for {@code -e}, which override the run's variables
  * @param inputs the placeholders in those values
- * @param dropped variables of the run that must not be passed on
- * @param hostsVariable a variable that receives the hosts whose change in the current play is
- *     unfinished; while there is no such host, the rollback is not offered
+ * @param dropped variables of the run that must not be passed to the rollback
+ * @param hostsVariable a variable that receives the hosts with unfinished changes in the current play. If there are
+ *     no such hosts, the rollback is not offered.
  */
 public record RollbackRecipe(
         Optional<String> playbook,

@@ -35,16 +35,16 @@ public record Script(
 
     /** The impact of a script on its host. */
     public sealed interface Impact {
-        /** May change anything. */
+        /** The script may modify anything on the host. */
         Impact ANY = new Any();
 
-        /** Read-only. */
+        /** The script is read-only. */
         Impact NONE = new None();
 
-        /** May change anything. */
+        /** The impact of a script that may modify anything on the host. */
         record Any() implements Impact {}
 
-        /** Read-only. */
+        /** The impact of a read-only script. */
         record None() implements Impact {}
 
         /**

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A component of a module's arguments that specifies how to reach a service. A plan with such a
- * task is bound to the identity of that service on each host of the task's play.
+ * A component of a module's arguments that specifies how to reach a service. A plan with such a task records the
+ * service's identity on each host of the play, and is valid only for those service instances.
  */
 public interface ServiceClient {
-    /** Queries the identity of the service on a host; changes nothing. */
+    /** Queries the identity of the service on a host. This operation is read-only. */
     ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException;
 
     /** Whether arguments of this type contain a client. */

@@ -1,10 +1,10 @@
 package dev.rappel.engine.module;
 
 /**
- * Which instance of a service a host belongs to.
+ * Identifies the service instance that a host belongs to.
  *
  * @param service the name of the service
- * @param id what distinguishes this instance from one that replaces it, such as a cluster id
- * @param serving whether it serves clients now
+ * @param id a value that distinguishes this instance from a replacement, such as a cluster ID
+ * @param serving whether the instance is currently serving clients
  */
 public record ServiceIdentity(String service, String id, boolean serving) {}

@@ -12,15 +12,15 @@ public interface ServiceMember {
     /** The identity of the member's cluster; empty if the guard cannot query it. */
     Optional<String> clusterId();
 
-    /** Whether it is currently its cluster's leader; false if unknown. */
+    /** Whether the member is currently the leader of its cluster. Returns false if that cannot be determined. */
     boolean isLeader(HostAccess host) throws InterruptedException;
 
     /** Whether starting this target starts the member. */
     boolean isStartedBy(Disruption.Target target);
 
     /**
-     * Checks whether the cluster can spare the member now, without changing anything. If something
-     * must happen first, such as a leadership transfer, the denial names that act as its remedy.
+     * Checks whether the cluster can tolerate losing the member now. This operation is read-only. If something must
+     * happen first, such as a leadership transfer, the denial names that act as its remedy.
      */
     GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException;
 
@@ -35,29 +35,30 @@ public interface ServiceMember {
     default void checkStartup(HostAccess host) throws Failure, InterruptedException {}
 
     /**
-     * Waits until the member serves again, if it is running or starting.
+     * Waits until the member is serving again, provided that it is running or starting.
      *
-     * @return false if it is stopped and nothing is about to start it
-     * @throws Failure of kind FAILED if it runs but is not back in time, or is not the same member
+     * @return false if the member is stopped and nothing is about to start it
+     * @throws Failure of kind FAILED if the member is running but does not recover in time, or its identity has
+     *     changed
      */
     boolean awaitBack(HostAccess host) throws Failure, InterruptedException;
 
     /** Why a guard is being consulted. */
     enum Purpose {
-        /** For a plan: answer without waiting. */
+        /** A plan is being built, so the guard must answer without waiting. */
         PLAN,
-        /** Right before an act: waiting for other members to recover is allowed. */
+        /** An act is about to run. The guard may wait for other members to recover. */
         ACT,
-        /** Right before a rollback interrupts the member again. */
+        /** A rollback is about to interrupt the member again. */
         ROLLBACK
     }
 
     /**
-     * What the engine knows that the live state does not show.
+     * Context from the engine that a guard cannot get by querying the cluster.
      *
      * @param serial whether the play works on one host at a time
-     * @param stopped in a plan, the other members of the cluster that will be down by then
-     * @param started in a plan, what earlier acts will have started on other hosts
+     * @param stopped during planning, the other members of the cluster that earlier acts will have stopped
+     * @param started during planning, the targets that earlier acts will have started on other hosts
      */
     record Situation(Purpose purpose, boolean serial, List<ServiceMember> stopped, List<Disruption.Target> started) {
         public Situation {
@@ -65,7 +66,7 @@ public interface ServiceMember {
             started = List.copyOf(started);
         }
 
-        /** The situation during a run, where the live state shows everything. */
+        /** Returns the context for a run, in which there are no planned stops or starts to simulate. */
         public static Situation live(Purpose purpose, boolean serial) {
             return new Situation(purpose, serial, List.of(), List.of());
         }

@@ -5,16 +5,15 @@ import java.util.List;
 /** The rollback of a change, computed and journalled before the change starts. */
 public sealed interface Undo {
     /**
-     * Steps that restore the previous state. They must be idempotent and safe after a partial
-     * change.
+     * Steps that restore the previous state. They must be idempotent and safe after a partial change.
      *
-     * @param steps run in reverse task order
-     * @param then run after the {@code steps} of all the host's tasks, also in reverse order, for
-     *     work that depends on earlier tasks' rollbacks, such as restarting a service with its old
-     *     binary. A service that was stopped and then started is first stopped again, and a service
-     *     whose port was taken by its replacement starts after that
-     * @param tidy removes what only the rollback needed, such as backups; idempotent, and run when
-     *     the run ends unless manual action is needed
+     * @param steps the undo steps, which run in reverse task order
+     * @param then follow-up steps that depend on the rollback of earlier tasks, such as restarting a service with its
+     *     old binary. They run after the {@code steps} of all the host's tasks, also in reverse order. As a result, a
+     *     service that was stopped and then started is stopped before it is started again, and a replaced service
+     *     starts only after its replacement has released the port.
+     * @param tidy idempotent cleanup steps that remove backups and other rollback data. They run at the end of the
+     *     run, unless the host needs manual repair.
      */
     record Steps(List<Step> steps, List<Step> then, List<Step> tidy) implements Undo {
         public Steps {

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Identifies what an act does, regardless of its wording: approving an act approves any other with
- * an equal signature.
+ * Identifies what an act does, regardless of its description. Approving an act also approves any other act with an
+ * equal signature.
  *
- * @param data the act's declared details; if it has neither those nor a difference, the parameters
- *     and uploads of its steps. Never the text of a script.
+ * @param data the act's declared details or, if it has neither details nor a diff, the parameters and uploads of its
+ *     steps. Script text is never included.
  */
 public record ActSignature(Act.Kind kind, String subject, Optional<Act.Difference> difference, List<Object> data) {
     public ActSignature {

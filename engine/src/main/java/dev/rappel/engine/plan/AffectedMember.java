@@ -18,7 +18,7 @@ public record AffectedMember(String service, ServiceMember member, String host, 
         return new ClusterKey(service, member.clusterId());
     }
 
-    /** Whether the two may be members of one cluster. */
+    /** Whether this member and the other may belong to the same cluster. */
     public boolean mayShareClusterWith(AffectedMember other) {
         return service.equals(other.service)
                 && (member.clusterId().isEmpty()

@@ -125,9 +125,8 @@ final class CallBuilder<A extends Record> {
     }
 
     /**
-     * Registers an input's own secrets for masking. Secrets that come from variables were
-     * registered when those were resolved; the surrounding text, such as the rest of a template, is
-     * not secret.
+     * Registers the secrets written directly in an input for masking. Secrets from variables were already registered
+     * when the variables were resolved. Surrounding text, such as the rest of a template, is not secret.
      */
     private void registerSecrets(TemplatedValue input, Value value) {
         switch (input) {
@@ -309,7 +308,10 @@ final class CallBuilder<A extends Record> {
                 module, call, title, on, rights, changedEarlier, () -> digest(on), Optional.empty());
     }
 
-    /** Leaves secrets out: a short one could be guessed from its hash. */
+    /**
+     * Returns a digest of the arguments. Secrets are excluded, because a short secret could be recovered from its
+     * hash.
+     */
     private String digest(String on) {
         ValueJson json = new ValueJson(secrets);
         StringBuilder text = new StringBuilder(spec.name()).append(' ').append(on);

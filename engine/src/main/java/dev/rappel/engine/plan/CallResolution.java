@@ -74,7 +74,7 @@ public sealed interface CallResolution {
             return nothingLeft ? Optional.of(new Recalled<>(with(done, finished), state)) : Optional.empty();
         }
 
-        /** Returns this call without its recorded change, for a retry. */
+        /** Returns a copy without the change recorded by the resumed run, so that a retry executes the call again. */
         public Ready<A, S> withoutFinished() {
             return with(call, Optional.empty());
         }

@@ -109,7 +109,7 @@ public final class CallResolver {
         return instances.computeIfAbsent(spec.name(), _ -> modules.module(spec));
     }
 
-    /** How to reach a service on a host. */
+    /** A client for a service on a host, and the user it runs as. */
     record Client(ServiceClient service, RunAs rights) {}
 
     /**
@@ -302,7 +302,7 @@ public final class CallResolver {
         return all;
     }
 
-    /** Root if a task of the play runs as root on the host, otherwise the login user. */
+    /** Returns root if any task of the play runs as root on the host, and otherwise the login user. */
     public RunAs privilegedRights(Play play, Host host) {
         RunAs root = RunAs.of(ROOT);
         NameBindings names = play.names().bindings(host, List.of(), _ -> new NameBindings.Unknown());

@@ -28,11 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Simulates the planned disruptions against the service guards, in execution order, and blocks
- * those that a cluster could not survive. Members left stopped are tracked across plays.
+ * Simulates the planned disruptions against the service guards, in execution order, and blocks those that a cluster
+ * could not survive. Members left stopped are tracked across plays.
  *
- * <p>If a task may start a stopped member without declaring it (a command, or a task that is known
- * later), the member is assumed to be back: the guard decides during the run.
+ * <p>A command, or a task that cannot be evaluated yet, may start a stopped member without declaring it. The member
+ * is then assumed to be running, and the guard makes the final decision during the run.
  */
 final class DisruptionPlanner {
     /** A planned call that interrupts or starts something. */
@@ -50,7 +50,7 @@ final class DisruptionPlanner {
         HostAccess to(String host, RunAs rights) throws Failure, InterruptedException;
     }
 
-    /** Returns a partition's hosts in groups that must stay in this order. */
+    /** Splits a partition's hosts into ordered groups. Hosts may be reordered only within a group. */
     @FunctionalInterface
     interface Order {
         List<List<String>> tiers(List<String> hosts);
@@ -60,7 +60,7 @@ final class DisruptionPlanner {
 
     private record Stop(AffectedMember member, List<Disruption.Target> targets) {}
 
-    /** What the guards found for one act. */
+    /** The result of the guard checks for one act. */
     private record Finding(
             Act act, List<AffectedMember> members, List<AffectedMember> leaders, Optional<Failure> failure) {}
 
@@ -74,7 +74,8 @@ final class DisruptionPlanner {
     }
 
     /**
-     * Returns the plan with the guards' findings: blocked tasks, the clusters, and leaders last.
+     * Returns the plan updated with the guards' results. Unsafe tasks are blocked, the affected clusters are listed,
+     * and leaders are ordered last.
      *
      * @param calls the disruptive calls, by the host that they are planned for
      */
@@ -112,7 +113,7 @@ final class DisruptionPlanner {
         private final Access access;
         private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
 
-        /** For each host that interrupts a member, the first task that does. */
+        /** Maps each host to the index of its first task that interrupts a cluster member. */
         private final Map<String, Integer> firstInterruption = new ConcurrentHashMap<>();
 
         private final Set<String> leaders = ConcurrentHashMap.newKeySet();
@@ -174,7 +175,10 @@ final class DisruptionPlanner {
                             .toList());
         }
 
-        /** Hosts that only start something go first, and leaders last. */
+        /**
+         * Returns the host's sort key. Hosts that start a service without interrupting a member come first, and
+         * leaders come last.
+         */
         private int rank(String host) {
             if (firstInterruption.containsKey(host)) {
                 return leaders.contains(host) ? 2 : 1;

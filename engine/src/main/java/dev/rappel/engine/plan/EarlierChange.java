@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A task that made a change in a run that stopped before all tasks that depend on the change had
- * run. On resume the task has nothing to do but must still report {@code changed}. It is identified
- * by index, because lines move when the playbook is fixed and a file may be included twice.
+ * A task that changed a host in a run that stopped before all dependent tasks had run. On resume, the task has
+ * nothing to do but must still report {@code changed}. The task is identified by index, because line numbers shift
+ * when the playbook is edited and a file may be included twice.
  *
  * @param host the host that the task ran for
  * @param play the index of the play

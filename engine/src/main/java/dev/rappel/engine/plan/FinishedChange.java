@@ -47,12 +47,11 @@ public record FinishedChange(
     }
 
     /**
-     * Whether the change is needed again because the resuming run modifies the host before it: the
-     * earlier restart or reload did not load those modifications.
+     * Whether this change must be repeated because the new run modifies the host first. For example, an earlier
+     * restart or reload cannot have picked up those modifications.
      *
-     * @param earlier the acts of the resuming run on the host, before this task
-     * @param program whether the change ran a program, such as a migration, that may not be safe to
-     *     repeat
+     * @param earlier the acts of the new run on the host that precede this task
+     * @param program whether the change ran a program, such as a migration, that may not be safe to repeat
      */
     boolean isOutdatedBy(List<Act> earlier, boolean program) {
         return (!program || acts.stream().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT))
@@ -62,7 +61,7 @@ public record FinishedChange(
                                 && !act.steps().isEmpty());
     }
 
-    /** Whether these acts look necessary only because the resumed run itself reversed them. */
+    /** Whether these acts appear necessary only because a later task of the resumed run reversed this change. */
     boolean explains(List<Act> needed) {
         return reversed
                 && needed.stream()

@@ -2,7 +2,7 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.ServiceIdentity;
 
-/** The instance of a service that a host belonged to when a plan was made. */
+/** The service instance, such as a specific cluster, that a host belonged to at plan time. */
 public record HostIdentity(String host, ServiceIdentity identity) {
     /** Whether the host now belongs to another instance of the same service. */
     public boolean isReplacedBy(HostIdentity now) {

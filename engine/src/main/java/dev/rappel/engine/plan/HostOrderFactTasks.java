@@ -31,10 +31,10 @@ public final class HostOrderFactTasks {
     }
 
     /**
-     * Finds, for each name, the last task on a host that registers it or whose module publishes it,
-     * without duplicates. Names from other sources, such as the inventory, are ignored.
+     * Returns the distinct tasks that provide these variables on a host. For each variable, that is the last task
+     * that registers it or publishes it as a fact. Variables from other sources, such as the inventory, are ignored.
      *
-     * @param plays the plays up to and including the rolling one
+     * @param plays all plays up to and including the one whose hosts are being ordered
      */
     public static List<Source> of(Set<String> names, List<Play> plays, String host) {
         Set<Source> found = new LinkedHashSet<>();

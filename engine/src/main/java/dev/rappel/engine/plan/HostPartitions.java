@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** A play's hosts, grouped by the value of a variable into partitions that roll independently. */
+/** A play's hosts, grouped into partitions by the value of a variable. Each partition is rolled out independently. */
 public final class HostPartitions {
     private static final String ALL = "";
 

@@ -8,12 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Queries which instances of services the hosts belong to, through the {@link ServiceClient}s of
- * their tasks.
+ * Queries which service instance, such as a specific cluster, each host belongs to, using the {@link ServiceClient}s
+ * of its tasks.
  */
 public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts) {
     /**
-     * Returns the identities that a plan of these plays is bound to; none if it changes nothing.
+     * Returns the service identities to record in a plan of these plays, or an empty list if the plan changes
+     * nothing.
      */
     public List<HostIdentity> of(List<PlayPlan> plays, int forks) throws Failure, InterruptedException {
         boolean mayChange = plays.stream()

@@ -63,7 +63,10 @@ public final class IncludeConditionEvaluator {
         return ConditionEvaluator.firstUnmet(include.when(), play.names().bindings(host, include.vars(), seen));
     }
 
-    /** Returns why the enclosing includes prevent a task from running on a host, if they do. */
+    /**
+     * Returns the reason why an enclosing include prevents the task from running on the host, or empty if the task
+     * may run.
+     */
     static Optional<CallResolution> firstUnmet(Play play, Task task, Host host, NameBindings seen) {
         return task.includes().stream()
                 .flatMap(include -> firstUnmet(play, include, host, seen).stream())
@@ -71,8 +74,8 @@ public final class IncludeConditionEvaluator {
     }
 
     /**
-     * Picks the host for a {@code run_once} task: the first that its includes do not skip, or else
-     * the first host.
+     * Selects the host for a {@code run_once} task. This is the first host on which the enclosing includes are not
+     * skipped, or the first host if they are skipped everywhere.
      */
     public static Host runOnceHost(Play play, Task task, List<Host> hosts, LearnedValues values) {
         if (task.includes().isEmpty()) {
@@ -112,8 +115,8 @@ public final class IncludeConditionEvaluator {
     }
 
     /**
-     * Returns the variables to report as unknown. Some may have a value by now, which no longer
-     * affects the include.
+     * Returns the variables to report as unknown for an include's condition. Some may have been set since the
+     * condition was evaluated, but the condition is not evaluated again.
      */
     private static SequencedSet<String> unknown(ConditionalInclude include, NameBindings seen) {
         SequencedSet<String> names = new TreeSet<>();

@@ -28,7 +28,7 @@ import java.util.function.Function;
 /** Queries every service guard for the members that a disruption in a play takes down. */
 public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
 
-    /** The members that an act of a task takes down; none if the play allows an outage. */
+    /** Returns the cluster members that an act takes down, or an empty list if the play allows an outage. */
     public List<AffectedMember> affectedBy(
             List<Disruption.Target> targets, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {

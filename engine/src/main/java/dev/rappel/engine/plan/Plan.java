@@ -32,7 +32,7 @@ public record Plan(
         identities = List.copyOf(identities);
     }
 
-    /** A plan that is bound to no service and resumes no run. */
+    /** Creates a plan that has no service identities and does not resume a run. */
     public Plan(String id, Instant made, PlanRequest asked, List<FileHash> files, List<PlayPlan> plays) {
         this(id, made, asked, files, plays, List.of(), ResumeState.NONE, false);
     }

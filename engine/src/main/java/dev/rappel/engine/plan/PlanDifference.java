@@ -14,9 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds what makes a saved plan stale. Only typed data counts: local files, service identities, and
- * the {@link ActSignature}s of acts that modify a host. Wording, messages, checks, script texts and
- * the order of hosts do not.
+ * Finds the differences that make a saved plan stale. Compares local files, service identities, and the {@link
+ * ActSignature}s of acts that modify a host. Ignores descriptions, messages, checks, script text and host order.
  */
 public final class PlanDifference {
     private final boolean legacy;
@@ -59,7 +58,7 @@ public final class PlanDifference {
     }
 
     /**
-     * Whether this is the same file in another directory, such as a shipped playbook of another
+     * Whether this is the same file in another directory, such as a bundled playbook from another Rappel
      * installation.
      */
     private static boolean isMoved(Plan.FileHash old, Plan.FileHash file) {

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Serializes a plan as JSON, for both plan files and machine-readable output. */
 public final class PlanJson {
-    /** Incremented when older versions can no longer read the format. */
+    /** The format version, which is incremented when older versions of Rappel can no longer read the format. */
     public static final int FORMAT = 1;
 
     private static final String KIND = "rappel-plan";
@@ -31,7 +31,7 @@ public final class PlanJson {
         this.texts = new ValueJson(secrets);
     }
 
-    /** Whether this looks like a plan, in any format version. */
+    /** Whether the node looks like a plan, in any format version. */
     public static boolean isPlan(JsonNode node) {
         return node.path("kind").asText().equals(KIND);
     }

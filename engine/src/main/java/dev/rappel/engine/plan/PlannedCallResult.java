@@ -53,9 +53,9 @@ record PlannedCallResult(
     }
 
     /**
-     * What is planned before an iteration.
+     * The planned work that precedes an iteration.
      *
-     * @param here the acts on its host, oldest first
+     * @param here the acts on the iteration's host, oldest first
      * @param changes whether anything changes on any host
      * @param unpredictable whether there may be changes beyond the declared acts
      * @param usesEarlierResults whether the task uses values set by earlier tasks

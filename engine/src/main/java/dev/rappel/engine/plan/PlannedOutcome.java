@@ -49,7 +49,7 @@ public sealed interface PlannedOutcome {
     /** The task's conditions are false, or it runs only on another host. */
     record Skipped(String because) implements PlannedOutcome {}
 
-    /** Blocks the whole run. */
+    /** The task cannot proceed, which prevents the whole plan from running. */
     record Blocked(String what, String why, String help) implements PlannedOutcome {}
 
     /** Whether this outcome is known to change the host. */
@@ -64,7 +64,7 @@ public sealed interface PlannedOutcome {
                 || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(SIDE_EFFECTS));
     }
 
-    /** Whether the task changes the host or is known later. */
+    /** Whether the task changes the host or its outcome is unknown until run time. */
     default boolean mayChange() {
         return changes() || this instanceof Later;
     }

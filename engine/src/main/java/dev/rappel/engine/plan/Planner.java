@@ -128,8 +128,8 @@ public final class Planner {
     }
 
     /**
-     * Splits ordered hosts into those that the strategy's {@code last} does not select and those
-     * that it does.
+     * Splits the ordered hosts into two groups, with the hosts that match the strategy's {@code last} condition in
+     * the second.
      */
     private List<List<String>> tiers(Play play, List<String> ordered) {
         try {

@@ -32,14 +32,14 @@ public record PlayPlan(
         clusters = List.copyOf(clusters);
     }
 
-    /** A play that interrupts no member of a cluster. */
+    /** Creates a plan for a play that does not interrupt any cluster member. */
     public PlayPlan(int number, String title, String policy, boolean rolls, List<String> hosts, List<TaskPlan> tasks) {
         this(number, title, policy, rolls, hosts, tasks, false, List.of());
     }
 
     /**
-     * For each host that starts something and interrupts no member, the last task that does. These
-     * hosts go before the members of {@link #clusters}, which may need them for a quorum.
+     * Maps each host that starts a service without interrupting a member to its last task that starts one. These
+     * hosts run before the members of {@link #clusters}, which may need them for quorum.
      */
     public Map<String, Integer> startsFirst() {
         Map<String, Integer> lastStart = new HashMap<>();

@@ -136,7 +136,7 @@ final class PrefetchedHost {
     }
 
     /**
-     * Wraps host access for planning, so that prefetched scripts are answered without running
+     * Wraps host access for planning, so that prefetched scripts return their cached results instead of running
      * again.
      */
     HostAccess wrap(HostAccess access, RunAs rights, HostAccessWithPeers.Peers together, List<String> unreachable) {

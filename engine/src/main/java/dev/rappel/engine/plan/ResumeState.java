@@ -4,11 +4,11 @@ import dev.rappel.engine.value.Value;
 import java.util.List;
 
 /**
- * The state taken from the journal of the run being resumed. It is stored in the new plan, so that
- * it survives a second resume.
+ * The state taken from the journal of the run being resumed. It is stored in the new plan, so that it survives a
+ * second resume.
  *
  * @param finished the changes that must not be repeated
- * @param results the results of tasks that choose a phase, oldest first
+ * @param results the results of tasks that select the phase of a multi-phase procedure, oldest first
  */
 public record ResumeState(List<FinishedChange> finished, List<TaskResult> results) {
     /** The state of a run that is not a resume. */

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Matches the tasks of a playbook, which may have been edited since, with what the resumed run
- * recorded.
+ * Matches the tasks of a playbook with those recorded by the run being resumed. The playbook may have been edited
+ * since that run.
  */
 final class ResumedTasks {
     private record Position(int play, int task, boolean uniqueName) {}

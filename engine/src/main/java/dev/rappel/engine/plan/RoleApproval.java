@@ -11,8 +11,8 @@ public final class RoleApproval {
     private RoleApproval() {}
 
     /**
-     * Whether an act that follows a role is approved: the play changes the host anyway, or the task
-     * was planned to do the same on another host.
+     * Whether an act that targets the current holder of a role is approved on this host. It is approved if the play
+     * changes the host anyway, or if the plan has the same act for this task on another host.
      */
     public static boolean covers(PlayPlan play, TaskPlan task, String host, Act act) {
         return act.followsRole()
@@ -24,8 +24,9 @@ public final class RoleApproval {
     }
 
     /**
-     * The outcomes of a task whose condition selected only the host that goes last in a rolling
-     * play; empty for other tasks. They are approved on whichever host has that role by then.
+     * Returns the planned outcomes of a task whose condition matched only the last host of a rolling play, typically
+     * the leader. These outcomes are approved on whichever host holds that role at run time. Returns an empty list
+     * for other tasks.
      */
     public static List<PlannedOutcome> ofLastHost(PlayPlan play, TaskPlan task) {
         if (!play.rolls() || play.hosts().isEmpty()) {

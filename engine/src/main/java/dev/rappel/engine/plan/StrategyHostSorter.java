@@ -42,7 +42,7 @@ public final class StrategyHostSorter implements HostSorter {
             last = List.copyOf(last);
         }
 
-        /** The hosts that do not go last, then those that do. */
+        /** Returns two groups of hosts, with those that match the strategy's {@code last} condition in the second. */
         public List<List<String>> tiers() {
             return List.of(hosts.subList(0, hosts.size() - last.size()), last);
         }

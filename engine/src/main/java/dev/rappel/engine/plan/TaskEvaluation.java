@@ -79,7 +79,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
                 : results.stream().reduce((_, last) -> last);
     }
 
-    /** Stores the registered value, or marks it unknown unless the results are complete. */
+    /** Stores the value for {@code register}, or marks the variable as unknown if the results are incomplete. */
     public void register(LearnedValues values, List<Value.MapValue> results, boolean complete) {
         if (task.register().isEmpty()) {
             return;

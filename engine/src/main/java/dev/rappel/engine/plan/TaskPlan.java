@@ -32,7 +32,7 @@ public record TaskPlan(
     /** Identifies a task by play and task index. */
     public record Followed(int play, int task) {}
 
-    /** A task that does not depend on another task's changes. */
+    /** Creates a plan for a task that does not depend on another task's changes. */
     public TaskPlan(int number, String title, String module, String where, List<HostOutlook> outlooks) {
         this(number, title, module, where, List.of(), List.of(), outlooks);
     }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prefetches the observations for a play's next tasks. Planning changes nothing, so observations
- * are independent and all of a host's can be sent in one round trip. An observation that turns out
- * to differ, because an earlier task set a value, is run separately.
+ * Prefetches the observations for a play's next tasks. Planning is read-only, so a host's observations are
+ * independent and can be sent in one round trip. If an earlier task sets a value that changes an observation, that
+ * observation is run separately.
  */
 final class TaskPrefetch implements AutoCloseable {
     /**

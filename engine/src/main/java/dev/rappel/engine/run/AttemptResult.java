@@ -25,6 +25,9 @@ sealed interface AttemptResult {
      */
     record Failed(Failure failure, boolean retryable) implements AttemptResult {}
 
-    /** Nothing was done: the change interrupts a cluster member, so the host was queued. */
+    /**
+     * The attempt was postponed because it would interrupt a cluster member. The host is queued and has not been
+     * changed.
+     */
     record Deferred() implements AttemptResult {}
 }

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Removes rollback backups from the hosts at the end of a run, whatever its outcome: programs that
- * load a whole directory could otherwise read a backup next to the new file. Hosts that need manual
- * action keep their backups. A failure to remove one is only reported.
+ * Removes rollback backups from the hosts at the end of every run, because a program that loads a whole directory
+ * could otherwise read a backup along with the new file. Hosts that need manual repair keep their backups. A failure
+ * to remove a backup is reported but does not fail the run.
  */
 final class BackupCleanup {
     private final RunContext context;

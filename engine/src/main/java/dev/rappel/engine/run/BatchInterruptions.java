@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks the interruptions of guarded services in one batch: which hosts are queued, which are
- * admitted, and which have a member down. Thread-safe.
+ * Tracks service interruptions within one batch. Records which hosts are waiting to interrupt a cluster member, which
+ * are allowed to, and which have a member down. Thread-safe.
  */
 final class BatchInterruptions {
     /**
@@ -24,7 +24,7 @@ final class BatchInterruptions {
     private final Set<String> admitted = new HashSet<>();
     private final Map<String, List<Open>> open = new HashMap<>();
 
-    /** Whether the host may interrupt these members now; if not, it is queued. */
+    /** Returns true if the host may interrupt these members now. Otherwise, queues the host and returns false. */
     synchronized boolean requestTurn(String host, List<AffectedMember> members) {
         if (members.isEmpty() || admitted.contains(host)) {
             return true;
@@ -38,7 +38,7 @@ final class BatchInterruptions {
         return waiting.getOrDefault(host, List.of());
     }
 
-    /** Admits these hosts, replacing those admitted before. */
+    /** Allows these hosts to interrupt their members, and revokes that permission from all other hosts. */
     synchronized void admit(List<String> hosts) {
         admitted.clear();
         admitted.addAll(hosts);

@@ -50,8 +50,8 @@ final class BatchRun {
     }
 
     /**
-     * Commits a host's changes; returns the changes of other hosts that it depends on, which are
-     * committed too.
+     * Commits a host's changes, which excludes them from rollback. Changes of other hosts that this host depends on
+     * are also committed, and are returned.
      */
     private List<StartedChange> finish(String host) {
         context.emit(new Event.HostDone(context.now(), plan.number(), host));

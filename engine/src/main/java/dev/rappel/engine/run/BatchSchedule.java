@@ -18,15 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /**
- * Runs the tasks of a play on the hosts of one batch, so that no two members of a cluster are
- * interrupted together.
+ * Runs the tasks of a play on the hosts of one batch, so that no two members of a cluster are interrupted together.
  *
- * <p>Hosts go through the tasks in lockstep. A host whose task would interrupt a cluster member is
- * deferred before it changes anything. Deferred hosts then run in waves, each with at most one
- * member per cluster, and a leader only once no follower of its cluster is waiting. A host that
- * leaves a member down stays admitted and runs ahead through the following tasks until the member
- * is back. Before the first wave, hosts that will start a stopped member run ahead to that task, so
- * that a run that was killed between a stop and a start can be resumed.
+ * <p>Hosts go through the tasks in lockstep. A host whose task would interrupt a cluster member is deferred before it
+ * changes anything. Deferred hosts then run in waves of at most one member per cluster, and a leader waits until none
+ * of its followers is queued. A host that leaves a member down continues with the following tasks, ahead of the other
+ * hosts, until the member is back.
+ *
+ * <p>Hosts that will start a stopped member advance to that task before the first wave. This allows resuming a run
+ * that was killed between a stop and a start.
  */
 final class BatchSchedule {
     /** Hosts that failed at a task; the batch stops there. */
@@ -155,7 +155,10 @@ final class BatchSchedule {
         return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
     }
 
-    /** The host that runs a {@code run_once} task; none if an earlier wave has run it. */
+    /**
+     * Selects the host that runs a {@code run_once} task. Returns an empty list if the task has already run in this
+     * batch.
+     */
     private List<String> once(Task task, int number, List<String> due) {
         if (due.isEmpty() || doneOnce.contains(number)) {
             return List.of();
@@ -183,7 +186,10 @@ final class BatchSchedule {
                 .orElse(result);
     }
 
-    /** Never throws: one host must not abort the others in the middle of a task. */
+    /**
+     * Runs a task on one host. Errors are returned rather than thrown, so that one host cannot abort the others in
+     * the middle of a task.
+     */
     private HostResult runOn(String host, Task task, int number) {
         HostTaskRun run = Objects.requireNonNullElseGet(
                 deferred.remove(host), () -> new HostTaskRun(guards, interruptions, task, number, host));

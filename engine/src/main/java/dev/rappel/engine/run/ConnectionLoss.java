@@ -12,9 +12,9 @@ import dev.rappel.engine.text.Failure;
  */
 record ConnectionLoss(String title, String on, Failure failure) {
     /**
-     * Returns the failure for a host that has reconnected, after {@link
-     * dev.rappel.engine.module.Hosts} has killed the interrupted command. Only an irreversible
-     * change needs a manual check; others are rolled back and verified.
+     * Returns the failure for a host that has reconnected, after {@link dev.rappel.engine.module.Hosts} has killed
+     * the interrupted command. The operator is asked to check the host only if the change is irreversible, because
+     * other changes are rolled back and verified.
      */
     Failure afterReconnect(StartedChange change) {
         change.markFailed();

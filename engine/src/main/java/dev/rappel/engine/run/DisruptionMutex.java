@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Serializes the interruptions of hosts that must not be down together: a guard's verdict for one
- * of them holds only while none of the others is interrupted. Thread-safe.
+ * Serializes the interruptions of hosts that must not be down at the same time. A guard's approval for one host is
+ * valid only while no other host of the group is interrupted. Thread-safe.
  */
 final class DisruptionMutex {
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
@@ -32,8 +32,8 @@ final class DisruptionMutex {
         }
 
         /**
-         * Records that the holder's rollback failed, which forbids rolling back any other host in
-         * this scope.
+         * Records that the rollback of the host holding this lock has failed. No other host of the partition or
+         * cluster may be rolled back afterwards.
          */
         void markStuck() {
             part.stuck = part.holder;

@@ -31,12 +31,12 @@ final class EarlyUpload implements AutoCloseable {
     /** Waits shorter than this are not reported. */
     private static final Duration REPORT_AFTER = Duration.ofSeconds(2);
 
-    /** Bounds the cleanup, as the host may be unreachable. */
+    /** The timeout for removing staged files, in case the host is unreachable. */
     private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * Creates the staging directory; $1 is the total size of the files. Requires ample free space,
-     * so that staging does not use up the space that the plan found at the destinations.
+     * A script that creates the staging directory, given the total size of the files as {@code $1}. It requires ample
+     * free space, so that the staged files do not use up the space needed at their destinations.
      */
     private static final String CREATE_STAGING = """
         # Makes a place for files that are sent early
@@ -109,8 +109,8 @@ final class EarlyUpload implements AutoCloseable {
     }
 
     /**
-     * Connects as root if the play does: only root can write to the staging directory. The login
-     * user may already be root.
+     * Connects as root if the play runs tasks as root, and otherwise as the login user, who may be root too. Only
+     * root can write to the staging directory.
      */
     private HostAccess connect(String host) throws Failure, InterruptedException {
         RunAs root = RunAs.of("root");

@@ -17,12 +17,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Checks the guards before each disruption in a task iteration: the play's and the module's, then
- * that of every affected service. Two hosts checked concurrently would each see the other as up, so
- * the partition or cluster stays locked while an exclusive verdict is in use.
+ * Checks the guards before each disruptive act of a task iteration. The play's and the module's guards are checked
+ * first, then the guard of each affected service. While a verdict depends on other hosts staying up, the partition or
+ * cluster stays locked, because two hosts checked concurrently would each see the other as up.
  */
 final class GuardCheck implements AutoCloseable {
-    /** A problem that returns after this many remedies needs an operator. */
+    /**
+     * The maximum number of remedies, such as leadership transfers, to apply before giving up and leaving the problem
+     * to the operator.
+     */
     private static final int MAX_REMEDIES = 3;
 
     private final RunContext context;
@@ -39,7 +42,7 @@ final class GuardCheck implements AutoCloseable {
         GuardVerdict verdict() throws Failure, InterruptedException;
     }
 
-    /** Performs the act that a guard named as its remedy. */
+    /** Performs the corrective act that a guard requires, such as a leadership transfer. */
     @FunctionalInterface
     interface Remedy {
         void act(Act act) throws Failure, InterruptedException;
@@ -136,7 +139,7 @@ final class GuardCheck implements AutoCloseable {
         return verdict;
     }
 
-    /** Runs a remedy. If it fails, the denial stands and stops the run. */
+    /** Performs the corrective act that a guard requires. If that act fails, the guard's denial stops the run. */
     private void remedy(int number, Act act, Remedy remedy) throws Failure, InterruptedException {
         TimeSource.Stopwatch watch = context.time().stopwatch();
         context.emitDurably(new Event.ActStarted(context.now(), place, number, act, true));
@@ -157,7 +160,7 @@ final class GuardCheck implements AutoCloseable {
         return partitionLock.isPresent() || !clusterLocks.isEmpty();
     }
 
-    /** Waits for the members that this act, or an earlier one of the host, has interrupted. */
+    /** Waits for the recovery of the cluster members interrupted by this act or by earlier acts on the same host. */
     void awaitMembers(Act act, StartedChange change) throws Failure, InterruptedException {
         services.interrupted(act, membersOf(act));
         if (services.awaitMembers()) {

@@ -13,20 +13,19 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Limits how long a guard's verdict stays valid. The control machine may be suspended between the
- * verdict and the act, and neither its clocks nor this process notice that in time. So the host
- * itself rejects a late act, by comparing its uptime with a reading taken before the guard check.
+ * Limits how long a guard's verdict stays valid. The control machine may be suspended between the verdict and the
+ * act, and cannot detect the delay in time. The target host therefore rejects a late act itself, by comparing its
+ * uptime with a reading taken before the guard check.
  *
- * <p>{@code /proc/uptime} includes time spent in suspend and cannot be set (proc(5)). A container's
- * own uptime works too, as both readings come from the same source.
+ * <p>{@code /proc/uptime} includes time spent in suspend and cannot be set (proc(5)). A container's own uptime works
+ * too, as both readings come from the same source.
  */
 final class GuardVerdictExpiry {
     /** How long the first verdict is valid, in seconds. */
     private static final int BASE_VALIDITY_SECONDS = 3;
 
     /**
-     * The maximum number of guard checks; the validity doubles with each, to allow for slow
-     * clusters.
+     * The maximum number of guard checks. The validity period doubles with each check, to allow for slow clusters.
      */
     static final int MAX_ATTEMPTS = 4;
 
@@ -41,7 +40,7 @@ final class GuardVerdictExpiry {
 
     static final String EXPIRED_MESSAGE = "rappel: the answer of the guard is too old";
 
-    /** Prepended to the disruptive script. */
+    /** Shell code that is prepended to the disruptive script and exits if the verdict has expired. */
     static final String CHECK = """
         read -r rappel_up rappel_rest < /proc/uptime
         rappel_up=$((${rappel_up%%.*} - rappel_asked))
@@ -108,7 +107,7 @@ final class GuardVerdictExpiry {
         ScriptResult run(Script script) throws Failure, InterruptedException;
     }
 
-    /** Runs a script; the disruptive one runs only if the verdict is still valid. */
+    /** Runs a script. The disruptive script is run only if the verdict is still valid. */
     ScriptResult run(Shell shell, Script script) throws Failure, InterruptedException {
         if (checked || !interrupts(script)) {
             return shell.run(script);

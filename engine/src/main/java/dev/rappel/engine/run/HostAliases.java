@@ -19,7 +19,7 @@ final class HostAliases {
         this.hosts = hosts;
     }
 
-    /** Records which machine a host is; call this once the host is locked. */
+    /** Records which machine an inventory host refers to. The host must already be locked. */
     void add(String host) {
         String machine = hosts.machine(host);
         canonicalNames.put(host, machine);
@@ -37,7 +37,9 @@ final class HostAliases {
         return locks.containsKey(of(host));
     }
 
-    /** Locks the machine against its other names; does nothing if it has only one. */
+    /**
+     * Acquires exclusive use of the host's machine. Does nothing if the machine has only one name in the inventory.
+     */
     Hold take(String host) throws InterruptedException {
         Lock lock = locks.get(of(host));
         if (lock == null) {

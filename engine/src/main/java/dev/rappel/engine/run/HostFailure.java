@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The failure of a run on one host.
  *
- * @param stuck why the rollback failed, if it did
- * @param putBack whether there were changes and all of them were rolled back
+ * @param stuck the rollback error, or empty if no rollback failed
+ * @param putBack whether the host had changes and all of them were rolled back
  */
 record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolean putBack) {
     /**
@@ -104,7 +104,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         return help.toString();
     }
 
-    /** Appends the advice to run again, which continues with the rolled-back host. */
+    /** Appends a hint that running the playbook again will continue with the rolled-back host. */
     static String withRerunAdvice(String help) {
         return (help.isEmpty() ? "" : help + "; ") + "once that is fixed, run it again: it continues with this host";
     }

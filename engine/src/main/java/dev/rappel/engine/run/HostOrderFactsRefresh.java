@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Re-reads the facts that decide a play's host order, because the previous batch may have moved a
- * role from one host to another.
+ * Re-reads the facts that determine a play's host order, because the previous batch may have moved a role, such as
+ * leadership, to another host.
  */
 final class HostOrderFactsRefresh {
     private final RunContext context;
@@ -31,9 +31,7 @@ final class HostOrderFactsRefresh {
     private final HostPartitions partitions;
     private final int number;
 
-    /**
-     * @param plays the plays up to and including the rolling one
-     */
+    /** @param plays all plays up to and including the one whose hosts are being ordered */
     HostOrderFactsRefresh(RunContext context, List<Play> plays, HostPartitions partitions) {
         this.context = context;
         this.plays = List.copyOf(plays);

@@ -25,13 +25,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks, before a play's first change on a host, that the host still matches the plan: its service
- * has not been replaced and, in a rolling play, later tasks need no unapproved acts. The run then
- * stops before the host rather than partway through it, and an external edit cannot be mistaken for
- * the effect of a command.
+ * Verifies that a host still matches the plan before a play first changes it. The host's service must not have been
+ * replaced and, in a rolling play, later tasks must not need unapproved acts. Checking up front stops the run before
+ * the host is partially changed, and prevents an external edit from being mistaken for the effect of a command.
  */
 record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
-    /** Does nothing unless this is the first task that may change the host. */
+    /** Runs the check if this is the first task that may change the host. */
     void before(Event.TaskPlace place) throws Failure, InterruptedException {
         if (place.turn() != 0
                 || !mayChange(place.task())
@@ -75,8 +74,8 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
     }
 
     /**
-     * Observes only the tasks that overwrite files or follow an unpredictable act; the others are
-     * checked exactly when they run.
+     * Checks the later tasks that overwrite files or follow an act with unpredictable effects. All other tasks are
+     * compared with the plan when they run.
      */
     private void checkLaterTasks(Event.TaskPlace place) throws Failure, InterruptedException {
         List<Act> earlier = new ArrayList<>();

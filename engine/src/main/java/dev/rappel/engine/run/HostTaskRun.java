@@ -93,7 +93,7 @@ final class HostTaskRun {
         return new HostResult.Succeeded();
     }
 
-    /** Returns the host's values, including those set by earlier iterations. */
+    /** Returns the variables visible on the host, including those set by earlier loop iterations. */
     private NameBindings seen() {
         NameBindings before = context.values().bindings(host.name());
         return name -> {

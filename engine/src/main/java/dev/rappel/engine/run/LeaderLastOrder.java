@@ -27,12 +27,15 @@ final class LeaderLastOrder {
         this.planned = guards.planned();
     }
 
-    /** Moves the planned leaders to the end, as a first guess. */
+    /** Returns the initial order, with the hosts that were leaders at plan time at the end. */
     List<String> initial(List<String> hosts) {
         return hosts.stream().sorted(Comparator.comparing(planned::isLeader)).toList();
     }
 
-    /** Adjusts the strategy's order; hosts that its {@code last} selects stay behind all others. */
+    /**
+     * Adjusts the order chosen by the strategy. Hosts that match the strategy's {@code last} condition stay at the
+     * end.
+     */
     List<String> apply(StrategyHostSorter.Decided decided, int batchSize) throws InterruptedException {
         if (planned.isEmpty()) {
             return decided.hosts();

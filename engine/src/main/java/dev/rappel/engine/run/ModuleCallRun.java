@@ -24,13 +24,13 @@ import java.util.SequencedMap;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Runs one module call on a host: observes, compares with the plan, then checks the guard, journals
- * and performs each act, and finally observes again to verify the result.
+ * Runs one module call on a host. Observes the host and compares the required acts with the plan. For each act,
+ * checks the guard, writes the journal and performs the act. Finally, observes the host again to verify the result.
  */
 final class ModuleCallRun<A extends Record, S> {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** How long a reconnected host may take to become observable. */
+    /** How long to retry observing a host after it has reconnected. */
     private static final Duration OBSERVE_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunContext context;
@@ -219,7 +219,10 @@ final class ModuleCallRun<A extends Record, S> {
         return verified;
     }
 
-    /** The result of a task that registers a secret is not masked yet, so it is withheld. */
+    /**
+     * Returns the journal record that lets a resumed run skip this change. If the task registers a secret, the result
+     * is withheld, because it has not been registered for masking yet.
+     */
     private Event.Receipt receipt() {
         Value.MapValue done = call.done().orElseGet(ModuleCall::nothing);
         SequencedMap<String, Value> fields = new LinkedHashMap<>(done.fields());
@@ -249,7 +252,10 @@ final class ModuleCallRun<A extends Record, S> {
         };
     }
 
-    /** Ignores the steps, which may name users and groups that the rollback has removed. */
+    /**
+     * Whether two acts are equivalent. Their steps are ignored, because steps may name users and groups that the
+     * rollback has removed.
+     */
     private static boolean isSame(Act one, Act other) {
         return ActSignature.sameTarget(one, other)
                 && one.difference().equals(other.difference())
@@ -381,9 +387,9 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     /**
-     * Reconnects after a lost connection and observes whether the act completed.
+     * Reconnects after a lost connection and checks whether the act completed.
      *
-     * @return empty if it did
+     * @return the failure, or empty if the act completed
      */
     private Optional<Failure> afterLoss(Failure loss, StartedChange inProgress) throws InterruptedException {
         ConnectionLoss connectionLoss = new ConnectionLoss(ready.title(), ready.on(), loss);

@@ -184,8 +184,8 @@ public final class PlanRunner {
     }
 
     /**
-     * Adds to the help the playbook author's advice on how to continue, and the tasks that a new
-     * run would skip.
+     * Extends the failure's help text with the playbook author's advice on how to continue, and with the tasks that a
+     * new run would skip.
      */
     private Failure withAdvice(Failure failure, List<Play> startedPlays) {
         List<String> help = new ArrayList<>();
@@ -261,7 +261,10 @@ public final class PlanRunner {
         }
     }
 
-    /** Refuses a run that needs a terminal up front, rather than stopping partway at a prompt. */
+    /**
+     * Refuses to start a run that would prompt when no terminal is available, so that it does not fail partway
+     * through.
+     */
     private static void checkNoPrompts(Plan plan, List<Play> plays) throws Failure {
         String why = "no terminal is available for the prompt";
         if (plays.stream().map(Play::strategy).anyMatch(Strategy::confirm)) {
@@ -287,7 +290,7 @@ public final class PlanRunner {
         each(hosts, this::clear);
     }
 
-    /** Kills processes left behind by a dead run, which would race with this run's tasks. */
+    /** Kills processes left behind by a dead run, because they would race with this run's tasks. */
     private void clear(String host) throws Failure, InterruptedException {
         List<String> ended = context.hosts().clear(host);
         if (!ended.isEmpty()) {

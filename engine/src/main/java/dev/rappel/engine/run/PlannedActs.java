@@ -67,7 +67,10 @@ final class PlannedActs {
                 play, task, host, outcomes, delegated && task.outlooks().size() > 1);
     }
 
-    /** A loop whose list was unknown at plan time has one outcome for all iterations. */
+    /**
+     * Returns the planned outcome of one iteration. If the loop's list was unknown at plan time, all iterations share
+     * one outcome.
+     */
     private static List<PlannedOutcome> turn(List<PlannedOutcome> turns, int iteration) {
         if (turns.size() == 1 && turns.getFirst() instanceof PlannedOutcome.Later) {
             return turns;
@@ -121,8 +124,8 @@ final class PlannedActs {
     }
 
     /**
-     * Steps planned as a check may turn out to change something, as an unconditional daemon-reload
-     * does.
+     * Whether the plan contains the same steps as a check. Such steps may turn out to change something, as an
+     * unconditional daemon-reload does.
      */
     private boolean isPlannedAsCheck(Act act) {
         return !act.steps().isEmpty()
@@ -149,7 +152,10 @@ final class PlannedActs {
                         : isStartOrRestart(planned, act));
     }
 
-    /** A service in a crash loop needs a start at one moment and a restart at the next. */
+    /**
+     * Whether one act starts a service and the other restarts it. They are interchangeable, because a crash-looping
+     * service alternates between stopped and running.
+     */
     private static boolean isStartOrRestart(Act one, Act other) {
         return Set.of(one.kind(), other.kind()).equals(Set.of(Act.Kind.CHANGE, Act.Kind.INTERRUPT))
                 && !one.details().isEmpty()
@@ -157,8 +163,8 @@ final class PlannedActs {
     }
 
     /**
-     * A change that was known later on this host may need what the task does on other hosts, such
-     * as a restart.
+     * Whether the act is planned on some host and follows a change on this host that the plan could not predict. Such
+     * a change may require a follow-up, such as a restart.
      */
     private boolean followsFromKnownLater(Act act, List<StartedChange> done) {
         return !overwrites(act)
@@ -178,10 +184,10 @@ final class PlannedActs {
     }
 
     /**
-     * Whether an unpredictable change explains an edit to a file that the plan has read. A start,
-     * stop or reboot does not; a command or package script does. If the plan showed the file's
-     * diff, only one from this play counts, since {@link HostPrecheck} found the file unchanged
-     * before it.
+     * Whether a file that differs from the plan may be overwritten because an unpredictable change in this run
+     * explains the difference. Commands and package scripts qualify, but starts, stops and reboots do not. If the
+     * plan showed the file's diff, only changes in the current play qualify, because {@link HostPrecheck} has
+     * verified the file at the start of the play.
      */
     private boolean mayOverwrite(Act act, List<StartedChange> unpredictable) {
         List<Act> planned =
@@ -195,7 +201,7 @@ final class PlannedActs {
                 .anyMatch(program -> planned.isEmpty() || isInThisPlay(program));
     }
 
-    /** Whether it replaces the content of an existing file. */
+    /** Whether the act replaces the content of an existing file. */
     static boolean overwrites(Act act) {
         return act.kind() == Act.Kind.CHANGE
                 && (act.difference().isPresent() || act.steps().stream().anyMatch(Step.Put.class::isInstance));

@@ -21,7 +21,7 @@ final class PlannedInterruptions {
     private final Map<String, Set<String>> peers = new HashMap<>();
     private final Set<String> leaders = new HashSet<>();
 
-    /** The hosts on which a task that is known later may interrupt something. */
+    /** The hosts on which a task that could not be evaluated at plan time may interrupt a service. */
     private final Set<String> undecided = new HashSet<>();
 
     private final Map<String, Integer> lastStart;
@@ -72,7 +72,10 @@ final class PlannedInterruptions {
         return lastStart.containsKey(host);
     }
 
-    /** The last task that starts something on a host that {@link #startsFirst}; -1 for others. */
+    /**
+     * Returns the index of the last task that starts a service on the host, or -1 if {@link #startsFirst} is false
+     * for the host.
+     */
     int lastStart(String host) {
         return lastStart.getOrDefault(host, -1);
     }

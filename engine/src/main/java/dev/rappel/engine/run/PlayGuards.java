@@ -34,7 +34,7 @@ record PlayGuards(
         return TaskHostAccess.hosts(context, partitions, place, host, rights);
     }
 
-    /** Returns the place for events that belong to no task. */
+    /** Returns the task location to use for events that do not belong to a task. */
     Event.TaskPlace placeOf(String host) {
         return new Event.TaskPlace(plan.number(), 0, 0, host, "service guard");
     }
@@ -55,14 +55,14 @@ record PlayGuards(
         return false;
     }
 
-    /** Checks against the live state whether the cluster can spare the member. */
+    /** Queries the cluster to check whether it can tolerate losing the member. */
     GuardVerdict canSpare(Event.TaskPlace place, AffectedMember member, ServiceMember.Purpose purpose)
             throws Failure, InterruptedException {
         return member.member()
                 .canSpare(host(place, member.host(), member.rights()), ServiceMember.Situation.live(purpose, serial));
     }
 
-    /** Waits for a member, through a reboot of its host if necessary; false if it is stopped. */
+    /** Waits for a member to recover, reconnecting if its host reboots. Returns false if the member is stopped. */
     boolean awaitBack(Event.TaskPlace place, AffectedMember member) throws Failure, InterruptedException {
         for (int reconnects = 0; ; reconnects++) {
             TaskHostAccess host = host(place, member.host(), member.rights());

@@ -130,8 +130,8 @@ final class PlayRun {
     }
 
     /**
-     * Waits for the soak time, also after the last batch, which may be the only one. Unchanged
-     * batches are not soaked, so a repeated run quickly reaches the point where it stopped.
+     * Monitors a batch for the strategy's soak time. The last batch is monitored too, because it may be the only one.
+     * Unchanged batches are skipped, so that a repeated run quickly reaches the point where the previous run stopped.
      *
      * @return the hosts that became unreachable
      */

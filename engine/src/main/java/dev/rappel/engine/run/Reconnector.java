@@ -15,8 +15,8 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**
-     * The minimum timeout of an attempt, even past the deadline; long enough for a healthy host to
-     * accept a login.
+     * The minimum timeout of a connection attempt, which applies even after the deadline. It is long enough for a
+     * healthy host to accept a login.
      */
     private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 

@@ -15,12 +15,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Rolls back a host's changes. The undo steps of all changes run first, newest change first; then
- * their follow-up steps, in the same order, restart the services that were running. The host is
- * verified last, so that verification never delays a service, and because some checks need the
- * service.
+ * Rolls back a host's changes. The undo steps of all changes run first, newest change first. Their follow-up steps
+ * then run in the same order and restart the services that were running. The host is verified last, so that
+ * verification never delays a service, and because some checks need the service.
  *
- * <p>The rollback stops at the first undo step that fails, because later steps may depend on it: a
+ * <p>The rollback stops at the first undo step that fails, because later steps may depend on it. For example, a
  * service must not start on partially restored files.
  */
 final class Rollback {
@@ -95,10 +94,10 @@ final class Rollback {
     }
 
     /**
-     * Checks whether the host may be interrupted again. Despite the failure its service may be
-     * running and needed, as other members may have gone down since the first interruption.
+     * Checks whether the host may be interrupted again for the rollback. Its service may still be running despite the
+     * failure, and the cluster may depend on it if other members have gone down since the first interruption.
      *
-     * @throws Failure of kind STUCK if the guard denies it
+     * @throws Failure of kind STUCK if the guard denies the interruption
      */
     private GuardApproval ask(StartedChange guarded, int attempt) throws Failure, InterruptedException {
         TaskHostAccess host = host(guarded);
@@ -129,10 +128,7 @@ final class Rollback {
         }
     }
 
-    /**
-     * Journals an event if possible: an unwritable journal, as on a full disk, must not prevent the
-     * rollback.
-     */
+    /** Writes an event to the journal on a best-effort basis, because a full disk must not prevent the rollback. */
     private void keep(Event event) {
         Optional<Failure> failure = context.log().tryEmitDurably(event);
         journalFailure = journalFailure.or(() -> failure);
@@ -164,7 +160,7 @@ final class Rollback {
         }
     }
 
-    /** Undoes a change that its module's guard had to allow. */
+    /** Rolls back a change that required approval from its module's guard. */
     private void undoGuarded(StartedChange change) throws Failure, InterruptedException {
         Optional<GuardApproval> first = initialApproval.filter(f -> f.guarded().equals(change));
         whileAllowed(
@@ -197,7 +193,7 @@ final class Rollback {
         GuardVerdictExpiry ask(int attempt) throws Failure, InterruptedException;
     }
 
-    /** Runs steps under a fresh verdict, and repeats the guard check if it has expired. */
+    /** Runs steps right after a guard check, and repeats the check if its verdict expires first. */
     private void whileAllowed(StartedChange change, List<Step> steps, Permission permission)
             throws Failure, InterruptedException {
         for (int attempt = 1; ; attempt++) {

@@ -12,7 +12,10 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Records in the journal how to roll back each play, so that the advice survives a killed run. */
+/**
+ * Records the rollback instructions for each play in the journal, so that they are available even if the run is
+ * killed.
+ */
 final class RollbackTracker {
     private final RunContext context;
     private final List<RollbackAdvisor> advisors = ServiceLoader.load(RollbackAdvisor.class).stream()

@@ -57,7 +57,7 @@ record RunContext(
         log.emitDurably(event);
     }
 
-    /** Reports that a change is kept although its host is rolled back. */
+    /** Reports that a change stays in place although the other changes on its host are rolled back. */
     void reportKept(StartedChange change, String why) {
         String text = why + " and is kept: " + change.line();
         emit(new Event.Message(now(), change.place(), settings.secrets().mask(text), 0));

@@ -20,7 +20,7 @@ public record RunSettings(
         Prompter prompt,
         KnownSecrets secrets,
         Duration reconnect) {
-    /** The default for {@code --forks}; higher values are not faster. */
+    /** The default for {@code --forks}. Higher values do not speed up a run. */
     public static final int FORKS = 40;
 
     /** The default reconnect timeout; long enough for most machines to reboot. */

@@ -38,7 +38,10 @@ final class SharedPrompts {
             this.question = question;
         }
 
-        /** A host that asks again, because its task is retried, gets a new prompt. */
+        /**
+         * Whether this prompt's answer can be reused for the host. A host that repeats a question, because its task
+         * is retried, gets a new prompt.
+         */
         private boolean isFor(Event.TaskPlace place, String text) {
             return first.task() == place.task()
                     && first.turn() == place.turn()

@@ -11,15 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Watches a batch during the soak time. Its hosts are probed periodically, and losing one stops the
- * run before the next batch. The first probe also opens a new connection, because an existing one
- * survives a change that breaks logins.
+ * Monitors a batch during the soak time, the waiting period before the next batch. Its hosts are probed periodically,
+ * and the run stops if one becomes unreachable. The first probe also opens a new connection, because an existing
+ * connection would survive a change that breaks logins.
  */
 final class SoakTime {
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
-    /** Help for a login that used to work; the login error's own help assumes that it never did. */
+    /**
+     * The help text for a login that worked before the change. It replaces the default text, which assumes that the
+     * login has never worked.
+     */
     private static final String LOGIN_HELP =
             "this login worked before the change: check the logs of sshd and PAM on the host,"
                     + " from a session that is still open or from its console";

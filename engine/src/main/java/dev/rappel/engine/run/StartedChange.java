@@ -76,7 +76,7 @@ final class StartedChange {
         return ready.guardUndo(host, interrupted().orElseThrow());
     }
 
-    /** Explains why one of its rollback scripts failed. */
+    /** Explains why a rollback script of this change failed. */
     String undoFailure(ScriptResult reply) {
         return ready.undoFailure(reply);
     }
@@ -123,8 +123,8 @@ final class StartedChange {
     /**
      * The current state of a task's process.
      *
-     * @param name the process; empty if none is running
-     * @param why the task's diagnosis of the host; empty if the host is in the desired state
+     * @param name the process, or empty if none is running
+     * @param why the problem that the task found on the host, or empty if the host is in the desired state
      */
     record Running(Optional<String> name, Optional<Failure> why) {}
 
@@ -142,10 +142,7 @@ final class StartedChange {
         lost = true;
     }
 
-    /**
-     * Records that a guard allowed this change based on other hosts, which must not be down at the
-     * same time.
-     */
+    /** Records that a guard allowed this change on the condition that other hosts stay up. */
     void guarded() {
         guarded = true;
     }
@@ -159,7 +156,7 @@ final class StartedChange {
         memberReturned = true;
     }
 
-    /** Whether rolling it back would interrupt a cluster member a second time. */
+    /** Whether rolling back this change would interrupt a cluster member a second time. */
     boolean needsSecondInterruption() {
         return isGuarded() || memberReturned;
     }
@@ -169,8 +166,7 @@ final class StartedChange {
     }
 
     /**
-     * Returns the members that its rollback would take down now, by restarting or stopping the
-     * services that its acts touched.
+     * Returns the cluster members that a rollback of this change would take down by restarting or stopping services.
      */
     List<AffectedMember> membersAffectedByUndo() throws Failure, InterruptedException {
         if (!(undo instanceof Undo.Steps)) {
@@ -187,7 +183,7 @@ final class StartedChange {
                 ready);
     }
 
-    /** Whether its rollback has follow-up steps, such as restarting a service. */
+    /** Whether the rollback of this change has follow-up steps, such as restarting a service. */
     boolean hasFollowUpSteps() {
         return undo instanceof Undo.Steps(var _, var then, var _) && !then.isEmpty();
     }

@@ -43,7 +43,7 @@ final class StartedChanges {
                 .add(begun);
     }
 
-    /** Forgets a change whose first act the host rejected, so that nothing was done. */
+    /** Discards a change that had no effect because the host rejected its first act. */
     synchronized void notBegun(String host, StartedChange refused) {
         entryOf(host).begun.remove(refused);
     }
@@ -80,8 +80,8 @@ final class StartedChanges {
     }
 
     /**
-     * Records that a host found its change already applied on a shared machine, where another
-     * host's task may have made it.
+     * Records that a host's change was already in place on a shared machine, possibly because another host's task
+     * applied it.
      */
     synchronized void found(String host, CallResolution.Ready<?, ?> wanted) {
         entryOf(host).found.add(wanted);

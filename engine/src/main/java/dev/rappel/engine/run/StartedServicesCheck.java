@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 record StartedServicesCheck(RunContext context) {
 
     /**
-     * Updates the expected processes at the end of a batch: a service that a later task restarted,
-     * or stopped with a command, has not crashed.
+     * Updates the expected processes at the end of a batch, so that a service that a later task restarted or stopped
+     * is not reported as crashed.
      */
     void settle(List<String> hosts) throws InterruptedException {
         // Include the hosts that tasks were delegated to.

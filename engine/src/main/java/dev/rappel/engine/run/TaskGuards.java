@@ -29,9 +29,9 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
     }
 
     /**
-     * Waits for the interrupted members that are running again. Any act may have started one.
+     * Waits for interrupted members to become healthy if they have been started again, which any act may have done.
      *
-     * @return whether a member has come back
+     * @return whether any member has recovered
      */
     boolean awaitMembers() throws Failure, InterruptedException {
         boolean returned = false;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The host access that modules get during a run. */
+/** The {@code HostAccess} implementation that modules use during a run. */
 final class TaskHostAccess extends HostAccessWithPeers {
     private final RunContext context;
     private final Event.TaskPlace place;

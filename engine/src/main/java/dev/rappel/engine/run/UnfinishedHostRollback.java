@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rolls back a host that is partway through a play when another host of its batch fails, since its
- * service may be stopped. Changes up to the last guarded one are kept, because undoing them would
- * interrupt the host again. If nothing was interrupted and some change is irreversible, all changes
- * are kept: the play passes through that state anyway.
+ * Rolls back a host that is partway through a play when another host of its batch fails, because the unfinished
+ * host's service may be stopped. Changes up to the last one that needed a guard are kept, because undoing them would
+ * interrupt the host again. If nothing was interrupted and any change is irreversible, all changes are kept, since a
+ * successful run passes through the same state.
  *
  * @param task the number of the task that failed
  */
