@@ -17,8 +17,8 @@ import java.util.Set;
  */
 public final class AnsibleInventoryView {
     /**
-     * The graph repeats a group under each of its parents, so shared children can make it grow
-     * exponentially.
+     * The limit on the length of the graph output. A group is repeated under each of its parents, so the output can
+     * grow exponentially.
      */
     private static final int MAX_LINES = 1_000_000;
 
@@ -28,7 +28,7 @@ public final class AnsibleInventoryView {
         this.inventory = inventory;
     }
 
-    /** {@code --list}: the groups, and the variables of the given hosts, as JSON. */
+    /** Returns the output of {@code --list}: the groups and the variables of the given hosts, as JSON. */
     public String list(Collection<Host> hosts) {
         Set<String> shown = new LinkedHashSet<>();
         hosts.forEach(host -> shown.add(host.name()));
@@ -75,7 +75,7 @@ public final class AnsibleInventoryView {
         }
     }
 
-    /** {@code --host}: the variables of one host as JSON. */
+    /** Returns the output of {@code --host}: the variables of one host, as JSON. */
     public String host(Host host) {
         return json(vars(inventory.vars(host).values()));
     }
@@ -93,7 +93,7 @@ public final class AnsibleInventoryView {
     }
 
     /**
-     * {@code --graph}: the tree of groups and hosts under a group.
+     * Returns the output of {@code --graph}: the tree of groups and hosts under a group.
      *
      * @param vars whether to include variables
      */

@@ -92,8 +92,8 @@ final class ConnectionSettingsReader {
     }
 
     /**
-     * Returns the help for an unusable password, which can be entered at a prompt or may not be
-     * needed.
+     * Returns the help text for a password variable that cannot be used. It suggests entering the password at a
+     * prompt, if one is needed.
      */
     private static String passwordHelp(String name) {
         return name.contains("become") || name.contains("sudo")
@@ -139,7 +139,10 @@ final class ConnectionSettingsReader {
         return text(find(names));
     }
 
-    /** Treats an empty value as unset, as Ansible does. Inventory generators often emit them. */
+    /**
+     * Reads a setting, treating an empty value as unset, as Ansible does. Inventory generators often emit empty
+     * values.
+     */
     private Optional<String> unlessEmpty(String... names) {
         return text(find(names).filter(found -> !isEmpty(found.value())));
     }

@@ -16,8 +16,8 @@ final class DirectoryListing {
     private DirectoryListing() {}
 
     /**
-     * Returns the names in a directory in Ansible's sort order. If it is unreadable, reports an
-     * error and returns none.
+     * Returns the names in a directory in Ansible's sort order. If the directory is unreadable, reports an error and
+     * returns an empty list.
      */
     static List<String> of(Path directory, DiagnosticCollector problems) {
         try (Stream<Path> entries = Files.list(directory)) {
@@ -35,8 +35,8 @@ final class DirectoryListing {
     }
 
     /**
-     * An error rather than a warning: the file cannot be matched to a host or group, so its
-     * variables would be missing.
+     * Creates the diagnostic for a file name that cannot be decoded. It is an error because the file cannot be
+     * matched to a host or group, so its variables would be missing.
      */
     private static Diagnostic unreadable(Path directory, String name) {
         return Diagnostic.error(

@@ -92,8 +92,8 @@ final class GroupAndHostVarsReader {
     }
 
     /**
-     * Reads a variable file. An encrypted file is only a warning: many inventories have one, and
-     * few playbooks need it.
+     * Reads a variable file. An encrypted file causes only a warning, because many inventories contain one and few
+     * playbooks need its variables.
      */
     private static List<InventoryVariable> variables(Path file, DiagnosticCollector problems) {
         DiagnosticCollector found = new DiagnosticCollector();

@@ -17,11 +17,11 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Builds the group hierarchy from a draft: puts every group under {@code all} and every host in a
+ * Builds the group hierarchy from an {@link InventoryDraft}. Puts every group under {@code all} and every host in a
  * group, computes depths and detects cycles. Each step visits each group and host once.
  */
 final class GroupHierarchyBuilder {
-    /** Deeper nesting is reported as an error. */
+    /** The maximum nesting depth of groups. Deeper nesting is reported as an error. */
     private static final int MAX_DEPTH = 100;
 
     private final InventoryDraft draft;

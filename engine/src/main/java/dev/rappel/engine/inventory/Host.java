@@ -17,8 +17,8 @@ public record Host(String name, SourceSpan declared, List<String> groups) {
     }
 
     /**
-     * The name is unique within an inventory. The generated record method would add 10 ms to each
-     * command's startup.
+     * Hashes only the name, which is unique within an inventory. The compiler-generated {@code hashCode} would add 10
+     * ms to each command's startup.
      */
     @Override
     public int hashCode() {

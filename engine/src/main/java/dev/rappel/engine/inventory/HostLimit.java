@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The value of {@code --limit}: a pattern that further restricts the hosts of another pattern and
- * preserves their order. {@code @file} reads one pattern part per line; lines starting with {@code
- * #} are comments.
+ * The value of {@code --limit}: a pattern that filters the hosts selected by another pattern, preserving their order.
+ * {@code @file} reads one pattern part per line from a file, in which lines starting with {@code #} are comments.
  */
 public record HostLimit(HostPattern pattern) {
 

@@ -47,12 +47,12 @@ record HostNameAndPort(String name, int from, String port) {
         return -1;
     }
 
-    /** Returns the port, or empty unless it is between 1 and 65535. */
+    /** Returns the port, or empty if it is not between 1 and 65535. */
     OptionalInt portNumber() {
         return port(port);
     }
 
-    /** Parses a port, or returns empty unless it is a number between 1 and 65535. */
+    /** Parses a port, or returns empty if the text is not a number between 1 and 65535. */
     static OptionalInt port(String digits) {
         if (digits.length() > 9 || !isDigits(digits, 0)) {
             return OptionalInt.empty();
@@ -62,9 +62,8 @@ record HostNameAndPort(String name, int from, String port) {
     }
 
     /**
-     * Returns why an expanded name is not a valid host name, or empty if it is valid. Names are
-     * used in host patterns, file names and {@code ssh} arguments, so characters that are special
-     * there are rejected.
+     * Returns the reason why a name is not a valid host name after range expansion, or empty if it is valid.
+     * Characters that are special in host patterns, file names or {@code ssh} arguments are rejected.
      */
     static Optional<String> validationError(String name) {
         if (name.isEmpty()) {

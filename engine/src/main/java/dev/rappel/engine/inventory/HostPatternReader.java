@@ -281,8 +281,8 @@ final class HostPatternReader {
     }
 
     /**
-     * Whether the name is an IPv6 address with wildcards. It stays one part only in a
-     * comma-separated pattern.
+     * Whether the name is an IPv6 address with wildcards. Such a name is split at its colons unless the pattern is
+     * comma-separated.
      */
     private static boolean isIpv6Glob(String name) {
         return NameGlob.isGlob(name)

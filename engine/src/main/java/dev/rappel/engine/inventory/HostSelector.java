@@ -195,8 +195,8 @@ final class HostSelector {
     }
 
     /**
-     * Whether the host is the name plus a number. Someone who writes {@code web} means a group, so
-     * {@code web1} is not suggested.
+     * Whether the host name is the given name followed by a number. Such hosts are not suggested as corrections,
+     * because a user who writes {@code web} means a group and not {@code web1}.
      */
     private boolean isNumbered(String name, String host) {
         return !inventory.groupNames().contains(host)

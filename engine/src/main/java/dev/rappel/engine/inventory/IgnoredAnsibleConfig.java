@@ -38,8 +38,8 @@ final class IgnoredAnsibleConfig {
             "ssh_args", List.of("ansible_ssh_common_args", "ansible_ssh_args", "ansible_ssh_extra_args"));
 
     /**
-     * Matches the relevant {@code ssh_args}. Most only configure connection sharing, which does not
-     * matter here.
+     * Matches the {@code ssh_args} that affect how a host is reached. Most {@code ssh_args} only configure connection
+     * sharing, which is irrelevant to Rappel.
      */
     private static final Pattern RELEVANT_SSH_ARGS =
             Pattern.compile("(^|\\s)-[FJilpb]|Proxy|Identity|KnownHosts|HostKey|User|Port");
@@ -86,7 +86,7 @@ final class IgnoredAnsibleConfig {
         };
     }
 
-    /** Adds a warning for each setting that the host's variables do not cover. */
+    /** Adds a warning for each {@code ansible.cfg} setting that has no equivalent among the host's variables. */
     void check(VariableLayers vars, DiagnosticCollector problems) {
         for (Setting setting : settings) {
             List<String> variables = VARIABLES.getOrDefault(setting.name, List.of());

@@ -27,7 +27,7 @@ final class IniInventoryReader {
         HOSTS,
         CHILDREN,
         VARS,
-        /** Inside an invalid section, whose lines would only cause follow-on errors. */
+        /** Skipping the lines of an invalid section, which would only cause follow-on errors. */
         SKIP
     }
 
@@ -140,8 +140,8 @@ final class IniInventoryReader {
     }
 
     /**
-     * Links a child to its parents when its own section starts, which determines the order of
-     * children.
+     * Links a child group to its parents. Called when the child's own section starts, so children are ordered by
+     * their sections.
      */
     private void attach(String child, Pending waiting) {
         pending.remove(child);

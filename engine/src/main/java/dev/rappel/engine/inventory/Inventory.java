@@ -44,7 +44,10 @@ public final class Inventory {
     private final List<GroupAndHostVarsReader.Found> besideInventory;
     private final List<GroupAndHostVarsReader.Found> besidePlaybook;
 
-    /** Computed lazily and cached, since every host's connection variables may refer to it. */
+    /**
+     * The cached value of the {@code groups} variable. It is computed lazily, and every host's connection variables
+     * may refer to it.
+     */
     private volatile Value.@Nullable MapValue groupsValue;
 
     Inventory(

@@ -15,11 +15,11 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mutable inventory that accumulates its files in order: later files add to earlier ones and
- * override their variables. {@link GroupHierarchyBuilder} builds the final hierarchy from it.
+ * A mutable inventory that is built up file by file. Later files add to earlier ones and override their variables.
+ * {@link GroupHierarchyBuilder} builds the final hierarchy from the draft.
  */
 final class InventoryDraft {
-    /** More hosts than this indicate a mistyped range. */
+    /** The maximum number of hosts. A larger inventory is assumed to contain a mistyped range. */
     static final int MAX_HOSTS = 100_000;
 
     static final class DraftGroup {

@@ -19,7 +19,7 @@ public enum InventoryErrorCode implements DiagnosticCode {
     BAD_HOST_LINE("R0210"),
     BAD_VARIABLE_LINE("R0211"),
     BAD_VARIABLE_NAME("R0212"),
-    /** Part of a value is dropped, or kept, because of a {@code #}. */
+    /** A {@code #} in a value either starts a comment or becomes part of the value, probably unintentionally. */
     HASH_IN_VALUE("R0213"),
     /** A value that looks like a list or mapping but is read as a string. */
     BROKEN_LITERAL("R0214"),
@@ -32,7 +32,7 @@ public enum InventoryErrorCode implements DiagnosticCode {
     BAD_VARS_FILE("R0219"),
     GROUP_AND_HOST("R0220"),
     BAD_PRIORITY("R0221"),
-    /** A port on a host that was already declared without it. */
+    /** A port is given for a host that was already declared without that port. */
     PORT_IGNORED("R0222"),
     SET_TWICE("R0223"),
     TOO_LARGE("R0224"),

@@ -30,7 +30,10 @@ import java.util.regex.Pattern;
  * .txt}.
  */
 public final class InventoryReader {
-    /** The last two come from {@code ignore_patterns} in Kubespray's ansible.cfg. */
+    /**
+     * Names that are skipped in an inventory directory. The last two come from {@code ignore_patterns} in Kubespray's
+     * ansible.cfg.
+     */
     private static final Set<String> IGNORED_NAMES =
             Set.of("group_vars", "host_vars", "vars_plugins", "artifacts", "credentials");
 
@@ -40,8 +43,8 @@ public final class InventoryReader {
     private static final int MAX_DEPTH = 20;
 
     /**
-     * Matches text found only in inventories. Such a file is never skipped for having errors, or
-     * its hosts would be lost.
+     * Matches text that occurs only in inventories. A file that matches is never skipped because of errors, since its
+     * hosts would be silently lost.
      */
     private static final Pattern INVENTORY_MARKER = Pattern.compile(
             "^[ \\t]*+\\[[^]\\s]++][ \\t]*+(#.*)?$|\\bansible_\\w++[\"']?[ \\t]*+[=:]"
@@ -128,8 +131,8 @@ public final class InventoryReader {
     }
 
     /**
-     * Reports an empty source. It is only a warning if other sources have hosts, since it may be a
-     * placeholder.
+     * Reports a source that defines no hosts. This is only a warning if other sources define hosts, since the empty
+     * source may be a placeholder.
      */
     private void noHosts(String source) {
         String title = "no hosts found in `" + source + "`";
@@ -284,7 +287,7 @@ public final class InventoryReader {
             problems.add(Diagnostic.warning(
                             InventoryErrorCode.KIND_REFUSED,
                             "`" + source.name() + "` is not an inventory and is skipped")
-                    .note("it defines no groups and has lines that are not hosts"));
+                    .note("the file defines no groups and has lines that are not hosts"));
         } else {
             read(source, extension, draft, named);
         }

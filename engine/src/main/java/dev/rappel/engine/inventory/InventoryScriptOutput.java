@@ -27,8 +27,8 @@ final class InventoryScriptOutput {
     }
 
     /**
-     * Whether a file has this format. In a regular inventory, {@code _meta} would be a group with
-     * invalid keys.
+     * Whether a file is inventory script output, which is recognized by {@code _meta.hostvars}. In a regular
+     * inventory, {@code _meta} would be a group with invalid keys.
      */
     static boolean isIn(YamlNode.Mapping root) {
         return hostVariables(root).isPresent();

@@ -153,7 +153,9 @@ final class JinjaExpression {
         };
     }
 
-    /** Adds integers or concatenates strings; {@code ~} binds more tightly. */
+    /**
+     * Parses an integer addition or string concatenation with {@code +}. The {@code ~} operator binds more tightly.
+     */
     private Optional<Value> sum() throws UnresolvedException {
         Optional<Value> value = concatenation();
         while (accept("+")) {
@@ -174,7 +176,10 @@ final class JinjaExpression {
         Value apply(Value left, Value right) throws UnresolvedException;
     }
 
-    /** The result is undefined if an operand is, and secret if an operand is. */
+    /**
+     * Combines two operands. The result is undefined if either operand is undefined, and secret if either operand is
+     * secret.
+     */
     private static Optional<Value> combine(Optional<Value> left, Optional<Value> right, Operator operator)
             throws UnresolvedException {
         if (left.isEmpty() || right.isEmpty()) {
@@ -205,7 +210,7 @@ final class JinjaExpression {
         return new Value.Text(JinjaRenderer.checkLength(written(left) + written(right)));
     }
 
-    /** Jinja's {@code int} filter: truncates fractions, and returns 0 for non-numeric input. */
+    /** Implements Jinja's {@code int} filter, which truncates fractions and returns 0 for non-numeric input. */
     private static long toInt(Value value) throws UnresolvedException {
         String text = written(value).strip().replaceAll("(?<=\\d)_(?=\\d)", "");
         return switch (bare(value)) {
@@ -337,7 +342,7 @@ final class JinjaExpression {
         };
     }
 
-    /** {@code hostvars[HOST].NAME}, or with the name in brackets. */
+    /** Evaluates {@code hostvars[HOST].NAME} or {@code hostvars[HOST]['NAME']}. */
     private Optional<Value> ofOtherHost() throws UnresolvedException {
         expect("[");
         Optional<Value> host = conditional();

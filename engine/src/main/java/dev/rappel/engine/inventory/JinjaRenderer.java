@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Renders Jinja templates in one host's connection variables. A string is left unchanged if it uses
- * syntax that {@link JinjaExpression} does not support, refers to an undefined value, or exceeds
- * the size limits. Real templates are one line long and use only a few variables.
+ * Renders Jinja templates in one host's connection variables. A string is left unchanged if it uses syntax that
+ * {@link JinjaExpression} does not support, refers to an undefined value, or exceeds the size limits. In practice,
+ * such templates are one line long and use only a few variables.
  */
 public final class JinjaRenderer implements UnaryOperator<Value> {
     /** The maximum depth of variable references and of nested brackets or conditions. */

@@ -8,7 +8,10 @@ import java.util.regex.PatternSyntaxException;
  * name but not at the end.
  */
 final class NameRegex {
-    /** Matching is aborted after this many steps; host names are short. */
+    /**
+     * The number of steps after which matching is aborted. Host names are short, so a reasonable expression needs far
+     * fewer.
+     */
     private static final int MAX_STEPS = 2_000_000;
 
     /** Thrown when matching a name exceeds the step limit or overflows the stack. */

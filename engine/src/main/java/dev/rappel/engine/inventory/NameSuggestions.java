@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Suggests corrections for the first 50 unknown names. Each is compared with every known name, so
- * the cap avoids quadratic time on a file full of unknown names.
+ * Suggests corrections for the first 50 unknown names. Each unknown name is compared with every known name, so the
+ * limit avoids quadratic time on a file full of unknown names.
  */
 final class NameSuggestions {
     private int remaining = 50;

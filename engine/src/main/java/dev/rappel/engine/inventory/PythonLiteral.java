@@ -130,7 +130,9 @@ final class PythonLiteral {
         return items;
     }
 
-    /** {@code (5)} is 5, {@code (5,)} and {@code ()} are tuples. */
+    /**
+     * Parses a parenthesised expression. {@code (5)} is the number 5, while {@code (5,)} and {@code ()} are tuples.
+     */
     private Value parenthesised() throws NotALiteralException {
         int begin = at;
         List<Value> items = items(')');

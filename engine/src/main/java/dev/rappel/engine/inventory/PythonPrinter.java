@@ -15,7 +15,7 @@ import java.util.Map;
  * four-space indentation, or as {@code str()} for the graph. Secrets are masked.
  */
 final class PythonPrinter {
-    /** Python sorts strings by code point, Java by UTF-16 code unit. */
+    /** Orders strings by code point, as Python does. Java's natural order compares UTF-16 code units. */
     static final Comparator<String> BY_CODE_POINTS = (a, b) -> {
         int[] left = a.codePoints().toArray();
         int[] right = b.codePoints().toArray();
@@ -107,8 +107,7 @@ final class PythonPrinter {
     }
 
     /**
-     * Python integers are unbounded; those beyond 64 bits are stored as decimals but printed as
-     * integers.
+     * Formats a decimal value. Python integers beyond 64 bits are stored as decimals but must be printed as integers.
      */
     private static String number(Value.Decimal decimal) {
         return YamlScalarRules.whole(decimal.written())

@@ -97,7 +97,7 @@ final class PythonString {
         return true;
     }
 
-    /** An unrecognised escape keeps its backslash. */
+    /** Handles an unrecognised escape sequence by keeping its backslash, as Python does. */
     private boolean keepBackslash(char c) {
         out.append('\\').append(c);
         return true;

@@ -4,8 +4,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 
 /**
- * Maps offsets in a string to positions in its source file. They can differ because of unquoting or
- * unescaping.
+ * Maps offsets in a string to positions in its source file. The two can differ because of unquoting or unescaping.
  */
 @FunctionalInterface
 public interface TextPositions {
@@ -17,7 +16,7 @@ public interface TextPositions {
         return span::part;
     }
 
-    /** Returns the mapping for a string that is its own source, such as a command-line argument. */
+    /** Returns the mapping for a string that makes up an entire source, such as a command-line argument. */
     static TextPositions of(SourceText source) {
         return source::span;
     }

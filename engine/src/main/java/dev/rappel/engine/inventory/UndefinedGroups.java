@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Groups that an INI file lists as children or sets variables on without defining them. Any other
- * file may define them: in a directory, {@code groups} is read before {@code hosts}.
+ * Groups that an INI file lists as children or sets variables on without defining them. A later file may still define
+ * them. For example, a file named {@code groups} is read before a file named {@code hosts} in the same directory.
  */
 final class UndefinedGroups {
     /**

@@ -24,7 +24,7 @@ public final class VariableFile {
                 .orElse(List.of());
     }
 
-    /** Masks passwords in any diagnostic that quotes this source. For input that is not YAML. */
+    /** Masks passwords in any diagnostic that quotes this source. Used for input that is not YAML. */
     public static void hidePasswords(SourceText source) {
         SecretConnectionVariables.hideLines(source);
     }
@@ -48,7 +48,10 @@ public final class VariableFile {
         };
     }
 
-    /** Downgrades a duplicate key to a warning. Ansible only warns, so many projects have one. */
+    /**
+     * Downgrades a duplicate key error to a warning. Ansible only warns about duplicate keys, so many projects
+     * contain them.
+     */
     private static Diagnostic tolerateDuplicateKey(Diagnostic found) {
         return found.code() == YamlErrorCode.DUPLICATE_KEY ? found.asWarning().note("the last value is used") : found;
     }

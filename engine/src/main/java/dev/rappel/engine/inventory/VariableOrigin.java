@@ -14,7 +14,7 @@ public record VariableOrigin(Kind kind, String of) {
         GROUP("group"),
         /** {@code group_vars/} beside the inventory or the playbook. */
         GROUP_FILE("group_vars of"),
-        /** The host's own line, or the host's entry in YAML. */
+        /** Variables on the host's line in an INI inventory, or under its entry in a YAML inventory. */
         HOST("host"),
         /** {@code host_vars/} beside the inventory or the playbook. */
         HOST_FILE("host_vars of"),

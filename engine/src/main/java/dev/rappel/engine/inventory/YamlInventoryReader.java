@@ -87,8 +87,8 @@ final class YamlInventoryReader {
     }
 
     /**
-     * Returns the file's directory, since plugins such as {@code constructed} depend on
-     * neighbouring files.
+     * Returns the directory of a plugin configuration file, since plugins such as {@code constructed} depend on the
+     * other files in that directory.
      */
     private static String directoryOf(SourceText source) {
         Path directory = Path.of(source.name()).getParent();
@@ -126,7 +126,7 @@ final class YamlInventoryReader {
                                 || body.entry("children").isPresent()));
     }
 
-    /** Whether a group is empty or has only variables. Its hosts may be in another file. */
+    /** Whether a group is empty or has only variables. Such a group's hosts may be defined in another file. */
     private static boolean isWithoutHosts(YamlNode group) {
         return isNothing(group)
                 || (group instanceof YamlNode.Mapping body

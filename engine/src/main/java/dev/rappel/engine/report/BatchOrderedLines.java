@@ -10,9 +10,9 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /**
- * Orders the output of concurrent hosts by their position in the batch, so that identical runs
- * print identical logs. The first host's lines are printed immediately; the others are buffered
- * until the task has finished on all hosts.
+ * Orders the output of concurrent hosts by their position in the batch, so that identical runs print identical logs.
+ * The first host's lines are printed immediately, and the other hosts' lines are buffered until the task has finished
+ * on all hosts.
  */
 final class BatchOrderedLines {
     /** The buffered lines of a batch's current task, by host position. */

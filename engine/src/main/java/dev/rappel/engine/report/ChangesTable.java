@@ -30,7 +30,7 @@ final class ChangesTable {
     /**
      * The changes that one task made on the same set of hosts.
      *
-     * @param rolledBack the hosts on which they were rolled back
+     * @param rolledBack the hosts on which the changes were rolled back
      */
     record Row(String task, String hosts, String time, List<Change> changes, List<String> rolledBack) {}
 
@@ -77,7 +77,7 @@ final class ChangesTable {
         return new Change(e.place().title(), act.subject(), act.description(), difference(act));
     }
 
-    /** Returns the act's diff as a list of zero or one elements. */
+    /** Returns the diff of a change as a single-element list, or an empty list if there is no diff. */
     private static List<Difference> difference(Act act) {
         return act
                 .difference()

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Renders events as permanent log lines. Live progress is left to the views. */
+/** Renders events as permanent log lines. Transient progress output is rendered by the view classes. */
 public final class EventText {
     private static final int MAX_HOST_WIDTH = 24;
 
@@ -29,16 +29,16 @@ public final class EventText {
     private final boolean verbose;
     private final FailureText failures;
 
-    /** The acts of each running task, printed when it finishes. */
+    /** The operations performed by each running task, which are printed when the task finishes. */
     private final Map<TaskPlace, Set<String>> acts = new HashMap<>();
 
-    /** Long descriptions, mapped to the host for which each was first printed. */
+    /** Maps each long description to the host for which it was first printed. */
     private final Map<String, String> longDescriptions = new HashMap<>();
 
     /** Failures that were already printed in full. */
     private final Set<String> reported = new HashSet<>();
 
-    /** The first play that changed something on a host, by host. */
+    /** Maps each host to the number of the first play that changed it. */
     private final Map<String, Integer> changed = new HashMap<>();
 
     /** The source locations of unnamed tasks, by play and task number. */
@@ -261,7 +261,7 @@ public final class EventText {
         return host(place.host()) + "  " + plain(place.title());
     }
 
-    /** Returns the suffix for a title. */
+    /** Returns the text as a {@code ": text"} suffix for a title, or an empty string if the text is empty. */
     private static String tail(String text) {
         return text.isEmpty() ? "" : ": " + text;
     }

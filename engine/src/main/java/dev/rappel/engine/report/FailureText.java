@@ -49,7 +49,7 @@ public final class FailureText {
         return lines;
     }
 
-    /** Prints one line per host, followed once by the parts that they share. */
+    /** Renders one line per host, followed by a single copy of the details that all the failures share. */
     private List<String> groupLines(SequencedMap<String, Failure> group) {
         List<String> lines = new ArrayList<>();
         lines.add(style.text(group.size() + " hosts: " + HostNameRanges.brief(List.copyOf(group.sequencedKeySet()))));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The timeline of one host. A service counts as interrupted until the disrupting act finishes or is
+ * The timeline of one host. A service counts as interrupted until the operation that disrupts it finishes or is
  * rolled back.
  */
 final class HostTimeline {
@@ -57,7 +57,7 @@ final class HostTimeline {
         undoing = at;
     }
 
-    /** Rolling back a disruptive act interrupts the service again. */
+    /** Records a rollback step. Rolling back a disruptive operation interrupts the service again. */
     void undo(Event.UndoStepStarted e) {
         if (interrupting.containsKey(e.place())) {
             stopped(e.at(), e.place(), interrupting.get(e.place()));
@@ -71,7 +71,7 @@ final class HostTimeline {
         overlays.add(axis.bar("undo", undoing, e.at(), "rollback"));
     }
 
-    /** Returns the host's row, closing any ongoing interruption at the end of the axis. */
+    /** Returns the host's timeline row. An ongoing interruption extends to the end of the time axis. */
     TimeAxis.Row row() {
         String note = down.map(d -> "interrupted since " + axis.clock(d.since()))
                 .orElse(interrupted.isZero() ? "" : "interrupted for " + OutputSanitizer.time(interrupted));

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders the commands that the operator can run next, one to a line. */
+/** Renders the commands that the operator can run next, one per line. */
 public final class NextCommandText {
     private static final int LABEL_WIDTH = 12;
 
     private NextCommandText() {}
 
-    /** Returns no lines if there are no commands. */
+    /** Renders the commands, or returns an empty list if there are none. */
     public static List<String> lines(List<NextCommand> commands) {
         List<String> lines = new ArrayList<>();
         for (NextCommand command : commands) {
@@ -26,7 +26,7 @@ public final class NextCommandText {
         return lines;
     }
 
-    /** Returns the failure with the commands at the end of its help. */
+    /** Returns a copy of the failure with the commands appended to its help text. */
     public static Failure appendTo(Failure failure, List<NextCommand> commands) {
         return failure.help(
                 Stream.concat(failure.help().lines(), lines(commands).stream()).collect(Collectors.joining("\n")));

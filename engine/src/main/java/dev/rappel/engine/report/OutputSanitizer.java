@@ -29,7 +29,7 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
         return terminal.paint(ink, text(text));
     }
 
-    /** Replaces Rappel's own symbols with ASCII if the output cannot encode them. */
+    /** Replaces Rappel's Unicode symbols with ASCII equivalents if the output cannot encode them. */
     private String plain(String text) {
         if (text.chars().allMatch(c -> c < 0x80) || terminal.canEncode("→…✓✗▸•")) {
             return text;

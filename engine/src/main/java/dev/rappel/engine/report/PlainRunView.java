@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Prints a run when there is no terminal: one line per event, concurrent hosts in batch order, and
- * a progress line whenever a task starts waiting for something new.
+ * Prints the progress of a run when the output is not a terminal. Prints one line per event, with concurrent hosts in
+ * batch order, and a progress line whenever a task starts waiting for a new condition.
  */
 public final class PlainRunView implements EventListener {
     private final EventText text;

@@ -50,7 +50,7 @@ public final class PlanText {
     }
 
     /**
-     * Returns the summary line: what a run would do, and how to start it.
+     * Returns the summary line, which says what a run would do and how to start it.
      *
      * @param saved the plan file; empty if the plan was not saved
      */

@@ -21,7 +21,7 @@ final class PlannedOutcomeText {
         this.verbose = verbose;
     }
 
-    /** Returns no lines if there is nothing to show. */
+    /** Renders the outcomes, or returns an empty list if there is nothing to show. */
     List<String> lines(List<PlannedOutcome> outcomes) {
         List<String> lines = new ArrayList<>();
         outcomes.forEach(t -> lines.addAll(lines(t)));
@@ -53,7 +53,7 @@ final class PlannedOutcomeText {
         return lines;
     }
 
-    /** Adds text with a hanging indent; each finding has its own line. */
+    /** Adds text with a hanging indent, keeping its line breaks. */
     private void addIndented(String head, String text, List<String> lines) {
         String lead = head;
         for (String line : text.strip().lines().toList()) {

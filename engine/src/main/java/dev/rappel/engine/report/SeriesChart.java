@@ -19,7 +19,7 @@ record SeriesChart(TimeAxis timeline) {
     /**
      * The metrics of one background task.
      *
-     * @param summary its preformatted final summary; zero or one elements
+     * @param summary the task's preformatted final summary, as a list of at most one element
      * @param key the legend; empty if there are no charts
      */
     record Series(String name, List<String> summary, List<Chart> charts, List<String> key) {}

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Places the events of a run on a time axis, in percent of its length. */
+/** Maps the events of a run to positions on a time axis, expressed as percentages of the axis length. */
 record TimeAxis(Instant start, Instant end, ZoneId zone) {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final int TICKS = 4;
@@ -19,7 +19,7 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
     /**
      * The timeline of a host.
      *
-     * @param note how long its service was interrupted; empty if it was not
+     * @param note how long the host's service was interrupted; empty if there was no interruption
      */
     record Row(String note, List<Bar> bars) {}
 

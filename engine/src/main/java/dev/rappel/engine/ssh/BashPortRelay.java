@@ -26,8 +26,8 @@ final class BashPortRelay {
     private static final Pattern REASON = Pattern.compile("/dev/tcp/\\S+: (?<reason>.+)");
 
     /**
-     * Takes an address, a port and a nonce to print once connected. The channel's processes form
-     * one process group, which is killed when either direction closes.
+     * The relay command. Its arguments are an address, a port and a nonce that it prints once connected. Its
+     * processes form one process group, which is killed when either direction of the connection closes.
      */
     private static final String COMMAND = "exec "
             + ShellEnvironmentReset.ENV_PREFIX
@@ -39,8 +39,8 @@ final class BashPortRelay {
     /**
      * Opens the relay.
      *
-     * @param forbidden sshd's refusal to forward; rethrown if bash cannot relay either
-     * @throws IOException with the host's error for that port
+     * @param forbidden the error with which sshd refused to forward; rethrown if bash cannot relay either
+     * @throws IOException if the host cannot connect to the port; contains the host's error message
      */
     static Channel open(SshConnection connection, String address, int port, OpenFailException forbidden)
             throws IOException, InterruptedException {

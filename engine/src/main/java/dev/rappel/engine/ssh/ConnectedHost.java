@@ -26,9 +26,7 @@ final class ConnectedHost implements HostAccess {
     private final RunAs runAs;
     private final UploadPriority priority;
 
-    /**
-     * @param priority shared by all hosts of the run
-     */
+    /** @param priority the upload scheduler that all hosts of the run share */
     ConnectedHost(HostConnection hostConnection, RunAs runAs, UploadPriority priority) {
         this.hostConnection = hostConnection;
         this.runAs = runAs;
@@ -96,7 +94,7 @@ final class ConnectedHost implements HostAccess {
                 (int) Math.max(RemoteShell.MAX_OUTPUT_BYTES, limit + 1));
         if (output.status() == 0) {
             if (output.out().length > limit) {
-                throw readFailure(path).why("it exceeds the limit of %d bytes".formatted(limit));
+                throw readFailure(path).why("the file exceeds the limit of %d bytes".formatted(limit));
             }
             return Optional.of(output.out());
         }

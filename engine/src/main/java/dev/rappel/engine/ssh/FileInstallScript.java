@@ -4,14 +4,14 @@ import dev.rappel.engine.module.HostFileDigest;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
 
 /**
- * Scripts that atomically install a file on a host. Each takes $1 a marker that prefixes its status
- * lines, $2 the path, $3 the SHA-256, $4 the size in bytes, $5 the mode and $6 the owner (may be
- * empty).
+ * Shell scripts that atomically install a file on a host. They all take the same arguments: $1 is a marker that
+ * prefixes their status lines, $2 the path, $3 the SHA-256, $4 the size in bytes, $5 the mode and $6 the owner (may
+ * be empty).
  */
 final class FileInstallScript {
     /**
-     * Exits with 10 unless the file already has the right content; otherwise fixes its mode and
-     * owner.
+     * Fixes the mode and owner of a file that already has the expected content. Exits with status 10 if the file does
+     * not have that content.
      */
     static final String CHECK_EXISTING = HostFileDigest.SCRIPT + """
         # Whether the file is there already
@@ -95,7 +95,10 @@ final class FileInstallScript {
         }
         """;
 
-    /** Reads the content from stdin on a dedicated channel, after printing that it is ready. */
+    /**
+     * Installs a file whose content is read from stdin on a dedicated channel. Prints a status line when ready to
+     * receive.
+     */
     // The content is not hashed again on the host, which would take longer than the transfer. SSH
     // guarantees integrity, and the sender withholds the last chunk until it has verified that the
     // local
@@ -105,14 +108,17 @@ final class FileInstallScript {
         place receive
         """;
 
-    /** Takes the content as $7. */
+    /** Installs a file whose content is passed as $7. */
     static final String FROM_ARGUMENT = "# Puts a small file in place\n" + PLACE + """
         text=$7
         take() { printf %s "$text" | pour || exit; }
         place take
         """;
 
-    /** Installs a prefetched file from the directory $7; exits with 10 if it is not there. */
+    /**
+     * Installs a file that was uploaded in advance to the directory $7. Exits with status 10 if the directory does
+     * not contain the file.
+     */
     static final String EARLY = "# Puts a file in place that was sent early\n" + PLACE + """
         early=$7/$hash
         [ -r "$early" ] && digest "$early" "$size" && [ "$h" = "$hash" ] || exit 10

@@ -39,9 +39,7 @@ final class FileUpload {
     /** How long the host may take to hash or sync the file. */
     private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(5);
 
-    /**
-     * Up to this many bytes, sending through an existing shell is faster than opening a channel.
-     */
+    /** The largest file size for which sending through an existing shell is faster than opening a channel. */
     private static final long MAX_INLINE_BYTES = 64 * 1024;
 
     /** Prefixes the install script's status lines when it runs on a shared shell. */
@@ -188,7 +186,7 @@ final class FileUpload {
         }
     }
 
-    /** Kills the receiver, which may already have the whole file and be about to install it. */
+    /** Kills the receiving process on the host, which may already have the whole file and be about to install it. */
     private void killReceiver(SshConnection connection, ShellProcessId process) {
         boolean gone = false;
         try {
@@ -307,7 +305,7 @@ final class FileUpload {
                 .help(help(why));
     }
 
-    /** Suggests a fix for an error from the host; "" if the error speaks for itself. */
+    /** Suggests a fix for an error from the host, or returns "" if the error is self-explanatory. */
     private String help(String why) {
         if (why.contains("No space left")) {
             return "free some disk space on the host; the old file is unchanged";

@@ -42,13 +42,16 @@ import org.slf4j.LoggerFactory;
 final class HostConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HostConnection.class);
 
-    /** Long enough for a chain of jump hosts; each hop also has its own timeout. */
+    /** The overall connect timeout, which allows for a chain of jump hosts. Each hop also has its own timeout. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
     /** Timeout for a test login to a host that is already connected. */
     private static final Duration TEST_LOGIN_TIMEOUT = Duration.ofSeconds(20);
 
-    /** sshd allows ten sessions by default: these shells, the lock and two for uploads. */
+    /**
+     * The maximum number of script shells per host. sshd allows ten sessions by default, and the host lock and
+     * uploads need another three.
+     */
     private static final int MAX_SHELLS = 6;
 
     private final SshTarget target;
@@ -71,7 +74,7 @@ final class HostConnection {
     /** A shell whose stdin is available for upload data. */
     private record UploadShell(SshConnection on, RunAs rights, RemoteCommand shell) {}
 
-    /** Pending cleanup of objects that were cached for lost connections. */
+    /** Pending actions that close the cached objects of lost connections. */
     private final Queue<Runnable> pendingCleanup = new ConcurrentLinkedQueue<>();
 
     /** A script that may still be running because its connection was lost. */
@@ -167,8 +170,8 @@ final class HostConnection {
     }
 
     /**
-     * Kills scripts left over from lost connections. The host must not be observed or rolled back
-     * while they are running.
+     * Kills scripts left over from lost connections. The host's state must not be read or rolled back while such a
+     * script is running.
      */
     private void killUnfinished(SshConnection current) throws Failure, InterruptedException {
         for (Unfinished one : List.copyOf(unfinished)) {
@@ -245,7 +248,7 @@ final class HostConnection {
     /**
      * Ensures that a shell for the given user is open.
      *
-     * @param connecting the timeout if a connection is needed
+     * @param connecting the connect timeout, used if the host is not connected yet
      */
     void ready(RunAs rights, Duration connecting) throws Failure, InterruptedException {
         shells.acquire();
@@ -296,7 +299,7 @@ final class HostConnection {
         }
     }
 
-    /** Drops sudo if the target user is the login user. */
+    /** Returns the user to run as, omitting sudo if the target user is the login user. */
     private static RunAs effectiveUser(SshConnection connection, RunAs rights) {
         return SudoShell.needed(connection, rights) ? rights : RunAs.LOGIN;
     }
@@ -406,7 +409,10 @@ final class HostConnection {
         }
     }
 
-    /** Returns the inventory name under which this run first locked the machine. */
+    /**
+     * Returns the inventory name under which this run first locked the machine. A machine may have several names in
+     * the inventory.
+     */
     String machine() {
         mutex.lock();
         try {

@@ -18,7 +18,7 @@ import java.util.concurrent.Semaphore;
 
 /** The hosts of one run, each with one lazily opened connection. Thread-safe. */
 public final class HostConnections implements Hosts, AutoCloseable {
-    /** More concurrent attempts are slower overall and can overload a jump host. */
+    /** The limit on concurrent connection attempts. A higher limit is slower overall and can overload a jump host. */
     private static final int MAX_CONCURRENT_CONNECTS = 40;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
@@ -90,7 +90,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
         HostConnection connection = connections.get(host);
         if (connection == null) {
             throw Failure.of(Failure.Kind.USAGE, "unknown host " + host + " in this run")
-                    .why("it is not in the inventory, or has no connection settings")
+                    .why("the host is not in the inventory, or has no connection settings")
                     .help("see `rappel inventory --host " + host + "`");
         }
         return connection;

@@ -19,21 +19,22 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * A run's exclusive lock on a host. A dedicated process on the host holds it until its stdin
- * closes, so the lock never outlives the connection.
+ * A run's exclusive lock on a host. A dedicated process on the host holds the lock until its stdin closes, so the
+ * lock never outlives the connection.
  *
- * <p>The lock is a flock on a directory that exists on every systemd host and is the same for all
- * users. The holder's identity is stored in the process's arguments. No lock file is left behind to
- * go stale or belong to the wrong user.
+ * <p>The lock is a flock on a directory that exists on every systemd host and is the same for all users. The holder's
+ * identity is stored in the process's arguments. No lock file is used, so none can go stale or belong to the wrong
+ * user.
  */
 final class HostLock {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** The name prefix of a lock-holding process; the run's token follows. */
+    /** The name prefix of a lock-holding process. The rest of the name is the token that identifies the run. */
     static final String NAME = "rappel-lock-";
 
     /**
-     * Holds the lock. $1 the run's process, $2 the lock's nonce, $3 the holder, $4 the start time.
+     * The script that holds the lock. $1 identifies the local Rappel process, $2 is the lock's nonce, $3 describes
+     * the holder and $4 is the acquisition time.
      */
     private static final String HOLD = """
         echo "$2 taken"
@@ -41,9 +42,9 @@ final class HostLock {
         """;
 
     /**
-     * Acquires the lock. $1 the lock's nonce, $2 the requester, $3 {@link #HOLD}, $4 this run's
-     * token, $5 its process, $6 {@link OrphanedScript#FIND}. No argument of the requester may look
-     * like a lock's process name.
+     * The script that acquires the lock. $1 is the lock's nonce, $2 describes the requester, $3 is {@link #HOLD}, $4
+     * is this run's token, $5 identifies the local Rappel process and $6 is {@link OrphanedScript#FIND}. No argument
+     * may look like the name of a lock-holding process, or this script could be mistaken for the lock holder.
      */
     private static final String TAKE = """
         for p in /run/systemd/system /run /; do [ ! -r "$p" ] || break; done
@@ -80,7 +81,7 @@ final class HostLock {
     private final String machine;
     private final RemoteCommand exec;
 
-    /** Identifies this lock on the host and prefixes each line of its output. */
+    /** The nonce that identifies this lock on the host and prefixes each output line of the lock scripts. */
     private final String word = SudoShell.nonce();
 
     /** Scripts of earlier runs that are still running on the host. */
@@ -93,7 +94,7 @@ final class HostLock {
     }
 
     /**
-     * Opens the shell for a lock, without acquiring it yet.
+     * Opens the shell that will hold the lock, without acquiring the lock yet.
      *
      * @param machine the inventory name under which this run first locked the machine
      */
@@ -117,7 +118,10 @@ final class HostLock {
         return word;
     }
 
-    /** Returns the inventory name under which this run first locked the machine. */
+    /**
+     * Returns the inventory name under which this run first locked the machine. A machine may have several names in
+     * the inventory.
+     */
     String machine() {
         return machine;
     }

@@ -14,10 +14,10 @@ import java.util.Optional;
 /**
  * The process that holds a host's lock, as seen by another run.
  *
- * @param pid its PID on the host
- * @param user the user it runs as
- * @param token identifies its run
- * @param run that run's local process; empty if the lock does not record it
+ * @param pid the PID on the host
+ * @param user the user that the process runs as
+ * @param token identifies the run that holds the lock
+ * @param run the Rappel process of that run; empty if the lock does not record it
  * @param nonce the lock's nonce
  * @param who a human-readable description of the holder
  * @param since when the lock was acquired
@@ -27,8 +27,9 @@ record LockHolder(
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * Kills the holder. $1 its PID, $2 its nonce, $3 whether to kill its SSH session too. Other
-     * processes of that session are then orphaned and detected as leftovers.
+     * The script that kills the holder. $1 is the holder's PID, $2 the lock's nonce, and $3 whether to kill the
+     * holder's SSH session too. Killing the session orphans its other processes, which are later detected as {@link
+     * OrphanedScript}s.
      */
     private static final String KILL = """
         holds() { tr '\\0' '\\n' <"/proc/$pid/cmdline" | grep -qxF -e "$word"; }

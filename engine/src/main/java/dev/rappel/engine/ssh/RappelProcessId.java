@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Identifies a run's local process, even after its PID is reused.
+ * Identifies the local Rappel process of a run, even after its PID is reused.
  *
- * @param machine the boot ID and PID namespace; host names and {@code /etc/machine-id} can be
- *     duplicated, and containers share a boot ID
+ * @param machine the boot ID and PID namespace. Both are needed because containers share a boot ID, and host names
+ *     and {@code /etc/machine-id} are not always unique.
  * @param pid the PID
  * @param start the start time, in clock ticks since boot
  */

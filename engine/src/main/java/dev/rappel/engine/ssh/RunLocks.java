@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The host locks of one run. If an inventory has two names for one machine, they share the lock
- * acquired under the first. Thread-safe.
+ * The host locks of one run. If an inventory has two names for one machine, both names share a single lock.
+ * Thread-safe.
  */
 final class RunLocks {
     private static final int MAX_ATTEMPTS = 3;
@@ -21,8 +21,8 @@ final class RunLocks {
     private final Map<String, HostLock> held = new ConcurrentHashMap<>();
 
     /**
-     * Locks the connected host. A lock held by a dead run from this machine is broken, because the
-     * host may take a long time to notice the lost connection.
+     * Locks the connected host. If the lock is held by a run that was started on this machine and has died, it is
+     * forcibly released, because the host may take a long time to notice the lost connection.
      *
      * @param before the lock held on this host before a reconnect
      * @param holder describes this run to others that find the host locked

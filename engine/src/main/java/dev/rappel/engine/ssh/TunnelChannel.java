@@ -76,7 +76,10 @@ final class TunnelChannel implements ByteChannel {
         }
     }
 
-    /** Classifies what sshd or bash report: the {@code strerror} text of {@code connect(2)}. */
+    /**
+     * Classifies a connection error from sshd or bash, both of which report the {@code strerror} text of {@code
+     * connect(2)}.
+     */
     private static Failure.Reason reasonOf(String error) {
         if (error.contains("Connection refused")) {
             return PortReason.CONNECTION_REFUSED;

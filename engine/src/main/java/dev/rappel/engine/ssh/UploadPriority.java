@@ -1,13 +1,13 @@
 package dev.rappel.engine.ssh;
 
 /**
- * Pauses prefetch uploads while a task is waiting for an upload, because they share this machine's
- * bandwidth. Thread-safe.
+ * Pauses background (prefetch) uploads while a task is waiting for an upload of its own, because all uploads share
+ * this machine's bandwidth. Thread-safe.
  */
 final class UploadPriority {
     private int priorityUploads;
 
-    /** Takes priority until the returned handle is closed. */
+    /** Pauses background uploads until the returned permit is closed. */
     Permit take() {
         synchronized (this) {
             priorityUploads++;
@@ -27,7 +27,7 @@ final class UploadPriority {
         }
     }
 
-    /** A transfer with priority. */
+    /** A permit held for the duration of a priority upload. */
     interface Permit extends AutoCloseable {
         @Override
         void close();

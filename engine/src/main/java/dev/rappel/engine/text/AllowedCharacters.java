@@ -83,7 +83,9 @@ public final class AllowedCharacters {
                 || (c >= 0xe0000 && c <= 0xe0fff);
     }
 
-    /** {@code 1} + variation selector 16 + enclosing keycap is one emoji. */
+    /**
+     * Whether the character is part of a keycap emoji, such as {@code 1} + variation selector 16 + enclosing keycap.
+     */
     private static boolean isKeycap(String text, int at, int c) {
         return c == 0xfe0f && at + 1 < text.length() && text.charAt(at + 1) == 0x20e3;
     }

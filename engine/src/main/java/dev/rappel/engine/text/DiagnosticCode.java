@@ -1,8 +1,8 @@
 package dev.rappel.engine.text;
 
 /**
- * The stable identifier of a kind of diagnostic, as passed to {@code rappel explain}. Each package
- * declares its codes as an enum, and they share their first two digits.
+ * The stable identifier of a kind of diagnostic, as passed to {@code rappel explain}. Each package declares its codes
+ * as an enum. The codes of one package share their first two digits.
  */
 public interface DiagnosticCode {
     /** The code as printed: {@code R} and four digits. Never reused for another meaning. */

@@ -26,8 +26,8 @@ public final class Failure extends Exception {
          */
         REFUSED,
         /**
-         * A host is unreachable, denies the login, has a changed host key, or was lost during a
-         * task. In the last case, the help describes what had been started on it.
+         * A host is unreachable, denies the login, has a changed host key, or disconnected during a task. After a
+         * disconnect, the help text describes the operations that had been started on the host.
          */
         UNREACHABLE,
         /** Another run holds the host's lock. */
@@ -40,16 +40,16 @@ public final class Failure extends Exception {
         PUT_BACK,
         /** The operation failed and was not rolled back; manual action is needed. */
         STUCK,
-        /** Stopped on request, at a safe point. */
+        /** The operation was stopped on request, at a safe point. */
         INTERRUPTED,
     }
 
     /**
-     * A machine-readable cause. Each layer defines its own enum of reasons and assigns one where it
-     * first sees the error. Code must never decide on a failure's text.
+     * A machine-readable cause. Each layer defines its own enum of reasons and assigns one where the error is first
+     * detected. Code must never branch on a failure's message.
      */
     public interface Reason extends Serializable {
-        /** An unclassified failure. No conclusion may be drawn from it. */
+        /** The reason of an unclassified failure. Callers must not assume anything about the cause. */
         Reason UNKNOWN = Unclassified.UNKNOWN;
     }
 
@@ -102,7 +102,7 @@ public final class Failure extends Exception {
         return new Failure(kind, reason, what, why, help, evidence, getCause());
     }
 
-    /** Wraps a cause. A failure without a reason of its own takes that of the cause. */
+    /** Attaches the underlying cause. A failure that has no reason inherits the reason of the cause. */
     public Failure cause(Throwable cause) {
         Reason kept = is(Reason.UNKNOWN) && cause instanceof Failure inner ? inner.reason : reason;
         return new Failure(kind, kept, what, why, help, evidence, cause);
@@ -124,7 +124,7 @@ public final class Failure extends Exception {
         return kind;
     }
 
-    /** {@link #what} and {@link #why} in one line. */
+    /** Returns {@link #what} and {@link #why} joined into one line. */
     @Override
     public String getMessage() {
         return why.isEmpty() ? what : what + ": " + why;

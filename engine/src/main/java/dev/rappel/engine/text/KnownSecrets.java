@@ -30,9 +30,7 @@ public final class KnownSecrets {
         return masker.findsSecretIn(text);
     }
 
-    /**
-     * Returns a masked copy of a failure, whose evidence may contain secrets from program output.
-     */
+    /** Returns a copy of a failure with secrets masked, since its evidence may quote program output. */
     public Failure mask(Failure failure) {
         Failure masked = Failure.of(failure.kind(), mask(failure.what()))
                 .reason(failure.reason())

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Masks secrets in arbitrary text. This is the last line of defence for secrets that lost their
- * type by passing through another program. Each line of a multi-line secret is also masked
- * separately, because programs may print them separately.
+ * Masks secrets in arbitrary text. This is the last line of defence for secrets that come back as plain strings in
+ * another program's output. Each line of a multi-line secret is also masked on its own, because programs may print
+ * the lines separately.
  *
- * <p>Secrets shorter than {@value #SHORTEST} characters are not masked: replacing every {@code 1}
- * would make a log unreadable and reveal the secret through the gaps.
+ * <p>Secrets shorter than {@value #SHORTEST} characters are not masked, because replacing every {@code 1}, for
+ * example, would make a log unreadable and make the secret easy to guess.
  */
 public final class SecretMasker {
     public static final String MASK = "••••••";

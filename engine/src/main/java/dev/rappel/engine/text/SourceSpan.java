@@ -31,7 +31,7 @@ public record SourceSpan(SourceText source, int start, int end) {
         return source.text().substring(start, end);
     }
 
-    /** {@code file:line:column}, the form that terminals and editors turn into a link. */
+    /** Returns the location as {@code file:line:column}, which terminals and editors turn into a link. */
     public String at() {
         return source.name() + ":" + line() + ":" + column();
     }

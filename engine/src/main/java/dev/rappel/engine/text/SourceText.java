@@ -16,7 +16,7 @@ public final class SourceText {
     private final String text;
     private final int[] lineStarts;
 
-    /** The ranges of secrets, as start to end offset. Diagnostics mask them. */
+    /** Maps the start offset of each secret to its end offset. Diagnostics mask these ranges. */
     private final NavigableMap<Integer, Integer> hidden = new ConcurrentSkipListMap<>();
 
     public SourceText(String name, String text) {

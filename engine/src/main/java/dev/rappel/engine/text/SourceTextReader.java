@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 public final class SourceTextReader {
     /**
-     * 16 MiB, about a hundred times the size of an inventory of 10,000 hosts with a few variables
-     * each.
+     * The default size limit of 16 MiB, about a hundred times the size of an inventory of 10,000 hosts with a few
+     * variables each.
      */
     public static final long DEFAULT_LIMIT = 16L << 20;
 
@@ -33,7 +33,8 @@ public final class SourceTextReader {
     private static final Path FD_DIRECTORY = Path.of("/dev/fd");
 
     /**
-     * The file type mask of a mode (S_IFMT); the next constant is its value for a pipe (S_IFIFO).
+     * The mask for the file type bits of a file mode (S_IFMT). The next constant is the file type of a pipe
+     * (S_IFIFO).
      */
     private static final int FILE_TYPE_MASK = 0170000;
 
@@ -178,7 +179,7 @@ public final class SourceTextReader {
         return true;
     }
 
-    /** Whether the path names a file descriptor of this process, as a shell passes it. */
+    /** Whether the path names a file descriptor of this process, such as {@code /dev/fd/63}. */
     public static boolean isFileDescriptor(Path file) {
         return file.startsWith(FD_DIRECTORY);
     }

@@ -13,7 +13,7 @@ import java.util.Locale;
  * @param width the line width in cells
  */
 public record TerminalCapabilities(boolean colour, Charset charset, int width) {
-    /** The capabilities of files and tests: no colour, UTF-8, 100 cells. */
+    /** The capabilities assumed for files and in tests: no colour, UTF-8 and a width of 100 cells. */
     public static final TerminalCapabilities PLAIN = new TerminalCapabilities(false, StandardCharsets.UTF_8, 100);
 
     /** The semantic style of a piece of text. Colour is never the only indicator of meaning. */

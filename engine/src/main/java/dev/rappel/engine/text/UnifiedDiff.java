@@ -13,7 +13,10 @@ import java.util.function.BiPredicate;
 public final class UnifiedDiff {
     private static final int CONTEXT = 3;
 
-    /** Beyond this many added and removed lines, a minimal diff is expensive and unreadable. */
+    /**
+     * The maximum number of added and removed lines in a minimal diff. Larger diffs are expensive to compute and hard
+     * to read.
+     */
     private static final int MAX_EDITS = 600;
 
     /** Replaces the old lines {@code [from, to)} with the new lines {@code [newFrom, newTo)}. */
@@ -68,8 +71,9 @@ public final class UnifiedDiff {
     }
 
     /**
-     * Returns the minimal changes, or none if they are too expensive to find. The library takes
-     * quadratic time on unrelated inputs and has no limit, so comparisons are counted.
+     * Returns the minimal changes, or an empty list if they are too expensive to compute. The diff library takes
+     * quadratic time on unrelated inputs and has no limit of its own, so this method limits the number of
+     * comparisons.
      */
     private static List<Change> myers(List<String> a, List<String> b) {
         if (Math.abs(a.size() - b.size()) > MAX_EDITS) {

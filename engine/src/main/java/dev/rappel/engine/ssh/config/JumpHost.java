@@ -123,7 +123,9 @@ public record JumpHost(String host, Optional<String> user, OptionalInt port, Lis
         return word.equals("%h:%p") || word.equals("[%h]:%p");
     }
 
-    /** Splits a command into arguments; returns none if it uses shell syntax beyond quoting. */
+    /**
+     * Splits a command into arguments. Returns an empty list if the command uses any shell syntax other than quoting.
+     */
     private static List<String> split(String command) {
         return command.matches(".*[|&;<>$`\\\\(){}*].*")
                 ? List.of()

@@ -61,7 +61,7 @@ public record KnownHostsCommand(String text, SshConfigTokens tokens) {
             if (status == 0) {
                 return KnownHosts.of(SOURCE, new String(output, StandardCharsets.ISO_8859_1));
             }
-            throw failed("it exited with status " + status);
+            throw failed("the command exited with status " + status);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw failed(String.valueOf(e.getMessage()));
         } finally {

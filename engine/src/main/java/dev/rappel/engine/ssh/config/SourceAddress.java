@@ -14,15 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The local address to connect from, as set in the ssh configuration. Firewalls often allow only
- * one.
+ * The local address to connect from, as set in the ssh configuration. Firewalls often allow only one source address.
  *
- * @param family {@code AddressFamily}, for both ends
+ * @param family {@code AddressFamily}, which applies to both the local and the remote address
  * @param address {@code BindAddress}: a name or an IP address
  * @param networkInterface {@code BindInterface}; ignored if {@code BindAddress} is set
  */
 public record SourceAddress(Family family, Optional<String> address, Optional<String> networkInterface) {
-    /** Lets the kernel choose. */
+    /** Lets the kernel choose the source address. */
     public static final SourceAddress ANY = new SourceAddress(Family.ANY, Optional.empty(), Optional.empty());
 
     /** The allowed IP versions. */
@@ -36,7 +35,7 @@ public record SourceAddress(Family family, Optional<String> address, Optional<St
         }
     }
 
-    /** The source address does not exist on this machine. */
+    /** Thrown if the source address does not exist on this machine. */
     public static final class Missing extends SocketException {
         private static final long serialVersionUID = 1L;
 

@@ -19,8 +19,8 @@ final class SshConfigOutputParser {
     private static final Optional<String> YES = Optional.of("yes");
 
     /**
-     * Debian's default {@code ServerAliveInterval} with {@code BatchMode}, which would take 15
-     * minutes to detect a lost connection.
+     * Debian's default {@code ServerAliveInterval} under {@code BatchMode}, in seconds. It is treated as unset,
+     * because detecting a lost connection would take 15 minutes.
      */
     private static final int BATCH_INTERVAL = 300;
 
@@ -108,8 +108,9 @@ final class SshConfigOutputParser {
     }
 
     /**
-     * Concatenates the names that reach the command. The user is included only for {@code %r},
-     * because Windows domain users contain a backslash.
+     * Concatenates the host and user names that may be substituted into a proxy command, so that they can be checked
+     * for shell metacharacters. The user name is included only if the command contains {@code %r}, because Windows
+     * domain user names contain a backslash.
      */
     private String names(String command, String address, String user) {
         return alias + address + (command.contains("%r") ? user : "");
@@ -154,7 +155,7 @@ final class SshConfigOutputParser {
         return seconds > 0 ? Duration.ofSeconds(seconds) : fallback;
     }
 
-    /** {@code -G} prints yes and no as true and false. */
+    /** Returns the host key checking policy. Note that {@code ssh -G} prints yes and no as true and false. */
     private SshSettings.Strictness strictness(String address) {
         if (first("nohostauthenticationforlocalhost").equals(YES)
                 && LOOPBACK.matcher(address).matches()) {
@@ -189,8 +190,8 @@ final class SshConfigOutputParser {
     }
 
     /**
-     * Splits a line that lists several files. Paths with spaces are printed unquoted, so the
-     * longest match that is an existing file wins.
+     * Splits a setting that lists several files. ssh prints paths with spaces unquoted, so each path is taken to be
+     * the longest sequence of words that names an existing file.
      */
     private List<Path> files(String name, String fallback, SshConfigTokens tokens) {
         String[] words = first(name).orElse(fallback).split(" ", -1);

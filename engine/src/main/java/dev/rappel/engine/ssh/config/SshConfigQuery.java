@@ -26,8 +26,8 @@ public final class SshConfigQuery {
     private static final List<String> HARMLESS = List.of("sendenv", "hashknownhosts", "gssapiauthentication");
 
     /**
-     * Makes ssh print the value of {@code %C}. {@code -G} expands tokens only in this option, which
-     * is otherwise unused here.
+     * An option that makes ssh print the value of the {@code %C} token. {@code ssh -G} expands tokens only in {@code
+     * ControlPath}, which Rappel does not otherwise read.
      */
     static final String HASH = "ControlPath=/%C";
 
@@ -79,7 +79,7 @@ public final class SshConfigQuery {
         return unread;
     }
 
-    /** Renders the query's own settings in {@code ssh -G} format, for use without ssh. */
+    /** Renders the settings given in the query in {@code ssh -G} format, for use when ssh is not run. */
     static String own(Query question) {
         StringBuilder text = new StringBuilder();
         question.port.ifPresent(p -> text.append("port ").append(p).append('\n'));
@@ -174,10 +174,7 @@ public final class SshConfigQuery {
         }
     }
 
-    /**
-     * Picks the fatal error from ssh's stderr: warnings precede it, and only an error count follows
-     * it.
-     */
+    /** Returns the fatal error from ssh's stderr, which is the last line other than the final error count. */
     static Optional<String> reason(List<String> lines) {
         return lines.stream()
                 .filter(l -> !l.contains(": terminating, "))

@@ -6,10 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Expands tokens such as {@code %h}, as well as {@code ~} and {@code ${NAME}}, as ssh does
- * (ssh_config(5), "Tokens").
+ * Expands tokens such as {@code %h}, as well as {@code ~} and {@code ${NAME}}, as ssh does (ssh_config(5), "Tokens").
  *
- * @param hash the value of {@code %C} as reported by ssh, because its inputs vary between versions
+ * @param hash the value of {@code %C}, obtained from ssh because its computation varies between versions
  * @param jump the last {@code ProxyJump} host; empty if there is none
  */
 record SshConfigTokens(
@@ -43,7 +42,7 @@ record SshConfigTokens(
                 found -> Matcher.quoteReplacement(local.variable(found.group(1)).orElse(found.group())));
     }
 
-    /** Expands only {@code %} tokens, for a command whose shell expands the rest. */
+    /** Expands only the {@code %} tokens in a shell command. The shell expands {@code ~} and variables. */
     String command(String text) {
         return replace(text, Map.of());
     }

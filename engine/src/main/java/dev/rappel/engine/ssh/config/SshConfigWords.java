@@ -7,7 +7,7 @@ import java.util.List;
 final class SshConfigWords {
     private SshConfigWords() {}
 
-    /** Returns an empty list if a quote is unterminated. */
+    /** Splits a line into arguments. Returns an empty list if a quote is unterminated. */
     static List<String> of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

@@ -79,7 +79,7 @@ public record SshSettings(
         return hostKeyAlias.map(KnownHosts.HostName::alias).orElseGet(() -> KnownHosts.HostName.of(address, port));
     }
 
-    /** {@code user@address:port}. */
+    /** Returns the destination as {@code user@address:port}. */
     public String where() {
         String host = address.contains(":") ? "[" + address + "]" : address;
         return user + "@" + host + ":" + port;

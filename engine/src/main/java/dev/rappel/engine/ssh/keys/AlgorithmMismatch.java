@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A category of algorithm for which client and host have none in common.
+ * A negotiation failure in which the client and the host have no algorithm of one category in common.
  *
  * @param option the sshd_config option for the category
  * @param ours the client's algorithms, in order of preference

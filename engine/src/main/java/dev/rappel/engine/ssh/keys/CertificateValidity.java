@@ -20,7 +20,9 @@ public final class CertificateValidity {
         return now.isBefore(until) ? Optional.empty() : Optional.of("it expired at " + until);
     }
 
-    /** Checks a blob that may also be a plain key, which never expires. */
+    /**
+     * Checks the validity period if the blob is a certificate. Returns empty for a plain key, which never expires.
+     */
     public static Optional<String> problem(PublicKeyBlob key) {
         return read(key).flatMap(CertificateValidity::problem);
     }

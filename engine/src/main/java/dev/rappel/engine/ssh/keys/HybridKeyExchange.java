@@ -51,7 +51,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
     static final Factory.Named<KeyExchange> SNTRUP761 =
             new Named("sntrup761x25519-sha512", SHA512::new, Capsule::sntrup761);
 
-    /** The same algorithm under its pre-standard name. */
+    /** The sntrup761 key exchange under its pre-standard OpenSSH name. */
     static final Factory.Named<KeyExchange> SNTRUP761_OPENSSH =
             new Named("sntrup761x25519-sha512@openssh.com", SHA512::new, Capsule::sntrup761);
 
@@ -107,8 +107,8 @@ final class HybridKeyExchange extends KeyExchangeBase {
     }
 
     /**
-     * The shared secret. These exchanges hash it as a string, but SSHJ expects a BigInteger and
-     * calls {@code toByteArray()}.
+     * The shared secret. The hybrid key exchanges hash it as a byte string, but SSHJ expects a BigInteger and calls
+     * {@code toByteArray()} on it.
      */
     private static final class Key extends BigInteger {
         private static final long serialVersionUID = 1L;

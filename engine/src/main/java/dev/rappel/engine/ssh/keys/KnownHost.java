@@ -30,7 +30,7 @@ public record KnownHost(Path file, int line, Marker marker, String hosts, String
         REVOKED
     }
 
-    /** Returns empty for comments, blank lines and lines that OpenSSH also ignores. */
+    /** Parses a line. Returns empty for comments, blank lines and lines that OpenSSH also ignores. */
     static Optional<KnownHost> parse(Path file, int number, String text) {
         String line = text.strip();
         if (line.isEmpty() || line.startsWith("#")) {
@@ -127,7 +127,7 @@ public record KnownHost(Path file, int line, Marker marker, String hosts, String
         }
     }
 
-    /** {@code file:line}, the form that terminals and editors turn into a link. */
+    /** Returns the location as {@code file:line}, which terminals and editors turn into a link. */
     public String at() {
         return file + ":" + line;
     }

@@ -113,8 +113,8 @@ public final class KnownHosts {
     }
 
     /**
-     * Returns the host key algorithms to request, in order of preference. A host has several keys,
-     * and negotiating one that is not listed would look like an attack.
+     * Returns the host key algorithms to request, in order of preference. A host has several keys, and negotiating
+     * one that is not in {@code known_hosts} would be reported as a changed host key.
      */
     public List<String> algorithms(HostName host) {
         Set<String> names = new LinkedHashSet<>();
@@ -144,8 +144,8 @@ public final class KnownHosts {
     /**
      * The names under which a host appears in {@code known_hosts}.
      *
-     * @param name in lower case
-     * @param withPort the name for port 22, otherwise {@code [name]:port}
+     * @param name the host name in lower case
+     * @param withPort the plain name if the port is 22, otherwise {@code [name]:port}
      */
     public record HostName(String name, String withPort) {
         public static HostName of(String address, int port) {

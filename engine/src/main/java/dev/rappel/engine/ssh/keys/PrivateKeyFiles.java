@@ -30,8 +30,8 @@ import net.schmizz.sshj.userauth.password.PasswordFinder;
 import net.schmizz.sshj.userauth.password.Resource;
 
 /**
- * Loads private key files, each once per run, because a passphrase costs a prompt and 0.1 s of key
- * derivation. Thread-safe.
+ * Loads private key files and caches them for the run, because decrypting a key takes a passphrase prompt and 0.1 s
+ * of key derivation. Thread-safe.
  */
 public final class PrivateKeyFiles {
     private static final int MAX_ATTEMPTS = 3;
@@ -158,8 +158,8 @@ public final class PrivateKeyFiles {
     }
 
     /**
-     * Finds the public key: in {@code FILE.pub}, as the file's own content, or inside the private
-     * key, where OpenSSH's format stores it unencrypted.
+     * Returns the public key for a key file. It is read from {@code FILE.pub}, from the file itself if that is a
+     * public key, or from the unencrypted part of an OpenSSH private key.
      */
     public static Optional<PublicKeyBlob> publicKey(Path file) {
         return readCompanion(file, ".pub")

@@ -4,8 +4,8 @@ import java.security.SecureRandom;
 import net.schmizz.sshj.transport.random.Random;
 
 /**
- * Supplies random packet padding from a buffer of several kilobytes. Requesting a dozen bytes per
- * packet took a tenth of the time of an upload. Thread-safe.
+ * Supplies random packet padding from a buffer of several kilobytes. Generating a dozen random bytes for each packet
+ * accounted for a tenth of the upload time. Thread-safe.
  */
 final class RandomPadding implements Random {
     private final SecureRandom source = new SecureRandom();

@@ -36,7 +36,8 @@ public final class RevokedKeys {
     /**
      * Reads the file.
      *
-     * @throws IOException also if any part cannot be parsed, since no key can then be trusted
+     * @throws IOException if the file cannot be read or any part of it cannot be parsed, since no key can then be
+     *     trusted
      */
     public static RevokedKeys read(Path file) throws IOException {
         byte[] all = Files.readAllBytes(file);
@@ -53,7 +54,7 @@ public final class RevokedKeys {
         for (String line : text.lines().map(String::strip).toList()) {
             if (!line.isEmpty() && !line.startsWith("#")) {
                 keys.add(PublicKeyBlob.ofLine(line)
-                        .orElseThrow(() -> new IOException("it contains a line that is not a public key")));
+                        .orElseThrow(() -> new IOException("the file contains a line that is not a public key")));
             }
         }
     }

@@ -34,7 +34,7 @@ public final class SshAgent {
         this.socket = socket;
     }
 
-    /** Lists the agent's keys, in its order. */
+    /** Lists the agent's keys, in the order in which the agent returns them. */
     public List<Identity> identities() throws IOException {
         Buffer.PlainBuffer response = send(new Buffer.PlainBuffer().putByte((byte) REQUEST_IDENTITIES), IDENTITIES);
         long count = response.readUInt32();

@@ -52,9 +52,9 @@ public final class SshAlgorithms {
             List.of(Macs.HMACSHA2256Etm(), Macs.HMACSHA2512Etm(), Macs.HMACSHA2256(), Macs.HMACSHA2512());
 
     /**
-     * MACs that are advertised but not implemented. Negotiation needs a common MAC even for ciphers
-     * that use none (AES-GCM and ChaCha20-Poly1305; OpenSSH's PROTOCOL, 1.6 and 1.7), so hosts that
-     * allow only these MACs are reachable with such a cipher.
+     * MACs that are advertised but not implemented. Negotiation requires a common MAC even for ciphers that do not
+     * use one (AES-GCM and ChaCha20-Poly1305; see sections 1.6 and 1.7 of OpenSSH's PROTOCOL). Advertising these MACs
+     * makes it possible to connect with such a cipher to hosts that allow no other MAC.
      */
     private static final List<String> UNUSED_MACS = List.of(
             "umac-128-etm@openssh.com",

@@ -12,13 +12,12 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JCA provider for SSHJ. It uses Conscrypt's native code for the handshake and the JDK for the
- * rest. A command finishes before the JIT has compiled the JDK's elliptic curves, with which fifty
- * connections use 20% more CPU.
+ * The JCA provider for SSHJ. It uses Conscrypt's native code for the handshake and the JDK for everything else.
+ * Rappel exits before the JIT has compiled the JDK's elliptic curve code, so using that code costs 20% more CPU for
+ * fifty connections.
  *
- * <p>Where Conscrypt is unavailable, such as without glibc, the JDK does everything. Bouncy Castle
- * is used only for algorithms that the others lack, because its AES is four times slower than the
- * JDK's.
+ * <p>Where Conscrypt is unavailable, such as on systems without glibc, the JDK is used instead. Bouncy Castle is used
+ * only for algorithms that the other providers lack, because its AES is four times slower than the JDK's.
  */
 final class SshCryptoProvider extends Provider {
     private static final long serialVersionUID = 1L;
@@ -29,11 +28,12 @@ final class SshCryptoProvider extends Provider {
             Set.of("KeyPairGenerator X25519", "KeyFactory X25519", "KeyAgreement X25519", "Cipher AES/GCM/NoPadding");
 
     /**
-     * OpenSSH's ChaCha20 variant with an 8-byte nonce; the other providers only implement RFC 8439.
+     * The services taken from Bouncy Castle. OpenSSH uses ChaCha20 with an 8-byte nonce, and the other providers only
+     * implement the RFC 8439 variant.
      */
     private static final Set<String> BOUNCY_CASTLE_SERVICES = Set.of("Cipher CHACHA", "Mac POLY1305");
 
-    /** Initialized lazily, because that takes 0.1 s. */
+    /** Holds the Bouncy Castle provider, which is created lazily because its initialization takes 0.1 s. */
     private static final class BouncyCastle {
         static final Provider PROVIDER = new BouncyCastleProvider();
     }

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shell of a dead run that is still executing a script. It outlives its connection because a
- * process only notices the disconnect when it reads or writes.
+ * A remote shell that is still executing a script for a run that has died. The shell outlives its connection because
+ * a process only notices a disconnect when it reads or writes.
  *
- * @param user the user it runs as
+ * @param user the user that the shell runs as
  * @param processes the PIDs of the shell, the script and all their descendants
- * @param names the process names, without arguments because those may contain secrets
+ * @param names the process names, without their arguments, which may contain secrets
  */
 public record OrphanedScript(ShellProcessId shell, String user, List<String> processes, String names) {
     private static final String LEFT = "left ";
 
     /**
-     * Prints one line per orphan, prefixed with {@code $1}, for {@link #of}. A shell with a live
-     * connection has an sshd ancestor, as this script does. A shell without a script is already
-     * exiting.
+     * A script that prints one line per orphaned shell, prefixed with {@code $1}, for {@link #of} to parse. It skips
+     * shells that have an sshd ancestor, because they are still connected, and shells that are not running a script,
+     * because they are already exiting.
      */
     public static final String FIND = ProcessTree.FUNCTIONS + """
         word=$1

@@ -2,7 +2,9 @@ package dev.rappel.engine.ssh.shell;
 
 import java.util.Arrays;
 
-/** Bytes received from a stream and not yet consumed. The caller must hold the lock. */
+/**
+ * Bytes received from a stream and not yet consumed. Callers must hold the lock of the owning {@link RemoteCommand}.
+ */
 public final class PendingBytes {
     private static final byte[] NOTHING = new byte[0];
 

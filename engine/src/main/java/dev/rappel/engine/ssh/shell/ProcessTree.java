@@ -13,10 +13,10 @@ public final class ProcessTree {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * Shell functions that find the processes of the shell whose PID is in {@code $top}: its
-     * descendants, plus processes that its current script left in its session. Processes left by
-     * earlier scripts are intentional and excluded. The session is ignored if the calling script
-     * shares it.
+     * Shell functions that find the processes belonging to the shell whose PID is in {@code $top}. These are the
+     * shell's descendants, plus any processes that the current script left in the shell's session. Processes left by
+     * earlier scripts are meant to keep running and are excluded. The session is not searched if the calling script
+     * is in the same session.
      */
     static final String FUNCTIONS = """
         scan() {
@@ -120,8 +120,8 @@ public final class ProcessTree {
     private ProcessTree() {}
 
     /**
-     * Kills the processes, best effort: an unresponsive host keeps them. A process that merely
-     * reuses the PID is left alone.
+     * Kills the shell and its descendants on a best-effort basis. They keep running if the host is unresponsive. An
+     * unrelated process that has reused the PID is not killed.
      *
      * @return whether the processes are gone
      */

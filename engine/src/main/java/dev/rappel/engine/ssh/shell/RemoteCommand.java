@@ -15,16 +15,16 @@ import net.schmizz.sshj.connection.channel.direct.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command running on an SSH channel. Separate threads drain stdout and stderr continuously: the
- * two share one window, so an unread stream would block the other.
+ * A command running on an SSH channel. Separate threads drain stdout and stderr continuously, because the streams
+ * share one flow-control window and an unread stream would block the other.
  */
 public final class RemoteCommand {
-    /** The number of bytes sent at once; also bounds how long a closed channel can block. */
+    /** The maximum number of bytes per write. This also limits how long a write to a closed channel can block. */
     private static final int CHUNK = 128 * 1024;
 
     /**
-     * The maximum bytes buffered on a low-latency host. Beyond this, sshd repeatedly grows and
-     * copies its buffer, up to its 2 MiB window, which took a third of the time of a large upload.
+     * The maximum number of bytes buffered on a low-latency host. Without this limit, sshd repeatedly grows and
+     * copies its buffer up to its 2 MiB window size, which accounted for a third of the time of a large upload.
      */
     private static final long MAX_BUFFERED_BYTES = 1024 * 1024;
 
@@ -159,14 +159,14 @@ public final class RemoteCommand {
         }
     }
 
-    /** Limits the data buffered on the host to what a fast network needs to stay busy. */
+    /** Limits the data buffered on the host to the amount needed to saturate a fast network. */
     public void limitBufferedBytes() {
         reservedWindow = Math.max(0, command.getRemoteWinSize() - MAX_BUFFERED_BYTES);
     }
 
     /**
-     * Sends data without exceeding the remote window: a write that blocks inside SSHJ after the
-     * command has exited would stall every channel of the connection.
+     * Sends data without exceeding the remote window, because a write that blocks inside SSHJ after the command has
+     * exited would stall every channel of the connection.
      *
      * @param stall how long the host may go without accepting data
      * @return the number of bytes sent; less than requested if the command stopped reading
@@ -233,9 +233,9 @@ public final class RemoteCommand {
     }
 
     /**
-     * Kills the command asynchronously, because closing the channel of a running command blocks for
-     * 30 seconds. No signal is sent once the connection has failed: it could kill the shell but not
-     * its children, which could then not be found again.
+     * Kills the command asynchronously, because closing the channel of a running command blocks for 30 seconds. No
+     * signal is sent once the connection has failed, since killing only the shell would leave child processes that
+     * can no longer be found.
      */
     public void abandon() {
         Thread.ofVirtual().start(() -> {

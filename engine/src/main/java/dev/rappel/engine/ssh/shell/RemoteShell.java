@@ -126,7 +126,7 @@ public final class RemoteShell {
                 .help("try: " + connection.sshCommand() + " /bin/sh -c id");
     }
 
-    /** Whether it can run another script. */
+    /** Whether this shell can run another script. */
     public boolean usable() {
         return usable && connection.isAlive() && !exec.ended();
     }
@@ -250,8 +250,8 @@ public final class RemoteShell {
     }
 
     /**
-     * Returns a shell word that expands to the script. Most tasks use one of a few long scripts, so
-     * these are stored in shell variables and sent only once.
+     * Returns a shell word that expands to the script's text. Most tasks use one of a few long scripts, so long
+     * scripts are cached in shell variables and sent only once.
      */
     private String code(String script, StringBuilder text) throws Failure {
         if (script.length() < MIN_CACHED_LENGTH) {
@@ -283,7 +283,7 @@ public final class RemoteShell {
                                 .formatted(connection.target().name(), seconds(script.deadline())))
                 .why((gone
                                 ? "it was killed, along with its child processes"
-                                : "it could not be killed and may still be running")
+                                : "the script could not be killed and may still be running")
                         + ShellQuoting.commandSuffix(script.text()))
                 .evidence(ShellQuoting.lastLines(printed, 8).stream()
                         .filter(line -> !line.contains(nonce))
@@ -321,7 +321,7 @@ public final class RemoteShell {
         }
     }
 
-    /** Runs a script that kills another script. If it hangs too, no further kill is attempted. */
+    /** Runs a script that kills another script. If the kill script also hangs, no further kill is attempted. */
     public boolean runKillScript(Script script) throws InterruptedException {
         isKiller = true;
         try {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Extracts one script's stdout and stderr from between their markers. */
 final class ScriptOutputParser implements RemoteCommand.OutputCondition<ScriptOutput> {
-    /** The shell exited before the script's end marker. */
+    /** Thrown if the shell exits before printing the script's end marker. */
     static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ final class ScriptOutputParser implements RemoteCommand.OutputCondition<ScriptOu
         }
     }
 
-    /** The script exceeded the output limit. */
+    /** Thrown if the script exceeds the output limit. */
     static final class OutputTooLarge extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

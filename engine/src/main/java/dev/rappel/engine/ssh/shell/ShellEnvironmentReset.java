@@ -21,12 +21,12 @@ public final class ShellEnvironmentReset {
     /**
      * The first commands sent to a new shell.
      *
-     * <p>Scripts run in the C locale. The login's {@code LC_ALL} and {@code LANGUAGE} are saved in
-     * shell variables and restored for users' commands.
+     * <p>Scripts run in the C locale. The login environment's {@code LC_ALL} and {@code LANGUAGE} are saved in shell
+     * variables and restored for user commands.
      *
-     * <p>Bash before 5.1 writes each here-document to a file in {@code TMPDIR} or {@code /tmp} (see
-     * its {@code lib/sh/tmpfile.c}) and skips the command if that is full, so the first directory
-     * with free space is chosen. It is exported only if it is the login's own {@code TMPDIR}.
+     * <p>Bash before 5.1 writes each here-document to a file in {@code TMPDIR} or {@code /tmp} (see its {@code
+     * lib/sh/tmpfile.c}) and skips the command if that directory is full. {@code TMPDIR} is therefore set to the
+     * first directory with free space, and is exported only if that directory came from the login environment.
      *
      * <p>Inherited functions that shadow a program or builtin are unset.
      */

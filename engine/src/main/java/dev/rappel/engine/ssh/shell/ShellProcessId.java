@@ -11,13 +11,15 @@ import java.util.Optional;
  */
 public record ShellProcessId(String pid, String start, String boot) {
     /**
-     * The argument that marks a shell as Rappel's. The parent shell expands {@code $$} before it
-     * execs. Subshells inherit the argument, but it never matches their own PID.
+     * A command-line argument that identifies a shell as started by Rappel. The parent shell expands {@code $$} to
+     * its PID before it calls exec. Subshells inherit the argument, but can be told apart because their PID differs
+     * from the one in it.
      */
     public static final String MARK = "rappel-work-$$";
 
     /**
-     * Shell code that sets {@code $self}. It forks no process, because it runs on every connection.
+     * Shell code that stores the shell's process identity in {@code $self}. It avoids forking because it runs on
+     * every connection.
      */
     public static final String NAME_ITSELF = """
         self() {

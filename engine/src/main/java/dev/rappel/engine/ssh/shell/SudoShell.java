@@ -28,7 +28,7 @@ public final class SudoShell {
     private static final Pattern NO_USER = Pattern.compile("unknown user|user '.*' not found");
 
     /**
-     * The messages for a wrong password, excluding "reset your password and try again" for an
+     * Matches sudo's messages for a wrong password, but not "reset your password and try again", which indicates an
      * expired account.
      */
     private static final Pattern WRONG_PASSWORD = Pattern.compile("(?<!password and )try again|incorrect password");
@@ -42,9 +42,9 @@ public final class SudoShell {
     private SudoShell() {}
 
     /**
-     * Runs sudo in the C locale, because its messages are parsed, and passes the login's {@code
-     * LC_ALL} as an argument. Only /bin/sh expands variables here: the login shell may be csh or
-     * fish.
+     * Returns the sudo command line. It runs sudo in the C locale, because sudo's messages are parsed, and passes the
+     * original {@code LC_ALL} as an argument. Variables are expanded by /bin/sh only, because the login shell may be
+     * csh or fish.
      */
     private static String sudoCommand(String user, String nonce) {
         return ("exec /bin/sh -c 'exec env LC_ALL=C \"$@\" \"${LC_ALL-}\"' sh"

@@ -29,8 +29,8 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to connect and authenticate over a single hop. It runs on its own thread so that the
- * caller can time out: DNS, the socket and the agent can all hang.
+ * One attempt to connect and authenticate over a single hop. The attempt runs on its own thread so that the caller
+ * can time out if DNS, the socket or the SSH agent hangs.
  */
 final class ConnectAttempt {
     private static final Duration LOGIN = Duration.ofSeconds(40);
@@ -124,8 +124,8 @@ final class ConnectAttempt {
     }
 
     /**
-     * Runs the keepalive on a virtual thread. SSHJ would start a platform thread per connection,
-     * whose stack costs 0.1 MB per host; it starts none while the interval is 0.
+     * Runs the keepalive on a virtual thread. SSHJ would otherwise start a platform thread per connection, costing
+     * 0.1 MB of stack per host. SSHJ starts no thread as long as the keepalive interval is 0.
      */
     private void keepAlive(KeepAlive keepAlive) {
         if (keepAlive instanceof KeepAliveRunner runner) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record ConnectFailureExplainer(
         String name, SshSettings settings, Optional<String> jump, List<String> arguments) {
-    /** How the password appears in the list of methods tried. */
+    /** The label for password authentication in the list of methods tried. */
     static final String PASSWORD = "the password";
 
     private Failure failure(SshReason reason) {
@@ -68,14 +68,14 @@ public record ConnectFailureExplainer(
         return word.matches("[A-Za-z0-9_@%+=:,./~-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** The ssh configuration specifies an unsupported route. */
+    /** Returns the failure for an unsupported route in the ssh configuration. */
     Failure unsupportedRoute(String route) {
         return failure(SshReason.CONFIGURATION)
                 .why("unsupported ssh configuration: " + route)
                 .help("use ProxyJump, or a ProxyCommand without ProxyUseFdpass");
     }
 
-    /** The ProxyCommand did not establish a connection. */
+    /** Returns the failure for a ProxyCommand that did not establish a connection. */
     Failure proxyCommand(String command, List<String> stderr) {
         return failure(SshReason.NO_ROUTE)
                 .why("ProxyCommand failed: " + command + (stderr.isEmpty() ? "" : ": " + stderr.getLast()))
@@ -101,7 +101,7 @@ public record ConnectFailureExplainer(
                         + " must return an address; or set ansible_host to the IP address");
     }
 
-    /** The configured source address does not exist on this machine. */
+    /** Returns the failure for a configured source address that does not exist on this machine. */
     Failure noSource(String reason) {
         return failure(SshReason.CONFIGURATION)
                 .why("the source address in the ssh configuration does not exist on this machine: " + reason)
@@ -141,7 +141,7 @@ public record ConnectFailureExplainer(
                 .help("the agent may be waiting for a confirmation, or the host for DNS; try: " + sshCommand());
     }
 
-    /** The server closed the connection before sending its SSH banner. */
+    /** Returns the failure for a server that closed the connection before sending its SSH banner. */
     Failure closed(String words) {
         Failure failure = words.isEmpty()
                 ? failure(SshReason.CONNECTION_CLOSED).why("the server closed the connection immediately")
@@ -191,7 +191,7 @@ public record ConnectFailureExplainer(
                 + " machine");
     }
 
-    /** The connection to the jump host itself failed. */
+    /** Returns the failure for a host whose jump host could not be reached or logged in to. */
     static Failure jumpFailed(String name, String jump, Failure failure) {
         return Failure.of(Failure.Kind.UNREACHABLE, "cannot connect to " + name + " through its jump host " + jump)
                 .why(failure.getMessage())
@@ -201,9 +201,9 @@ public record ConnectFailureExplainer(
     }
 
     /**
-     * A connected host has stopped responding.
+     * Returns the failure for a connected host that has stopped responding.
      *
-     * @param name the target host; the unresponsive one may be a jump host in front of it
+     * @param name the target host, which differs from the unresponsive host if a jump host stopped responding
      */
     public static Failure silent(String name, SshConnection silent, Exception cause) {
         String silentName = silent.target().name();
@@ -300,7 +300,7 @@ public record ConnectFailureExplainer(
         return String.join(", ", files.stream().map(Path::toString).toList());
     }
 
-    /** The known host keys could not be read. */
+    /** Returns the failure for known host keys that could not be read. */
     Failure unchecked(Failure cause) {
         return failure(SshReason.HOST_KEY)
                 .why("its host key cannot be verified: " + cause.what() + "; " + cause.why())
@@ -329,7 +329,7 @@ public record ConnectFailureExplainer(
     }
 
     /**
-     * Authentication failed.
+     * Returns the failure for a rejected login.
      *
      * @param tried the credentials offered
      * @param allowed the methods that the host allows

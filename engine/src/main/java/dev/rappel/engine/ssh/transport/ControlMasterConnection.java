@@ -25,8 +25,8 @@ record ControlMasterConnection(List<String> arguments, String host) {
     }
 
     /**
-     * Uses the arguments that ssh itself uses for {@code ProxyJump}, because the socket path
-     * depends on them.
+     * Returns the control master connection for a jump host. Uses the same arguments as ssh does for {@code
+     * ProxyJump}, because the control socket path depends on them.
      */
     static ControlMasterConnection to(SshTarget jump) {
         List<String> command = new ArrayList<>(jump.arguments());
@@ -56,7 +56,7 @@ record ControlMasterConnection(List<String> arguments, String host) {
         }
     }
 
-    /** Returns a proxy command to the next hop; it never prompts. */
+    /** Returns a non-interactive proxy command that connects to the next hop. */
     String proxyCommandTo(SshSettings next) {
         List<String> command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
         command.addAll(arguments);

@@ -50,7 +50,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         this.explainer = explainer;
     }
 
-    /** Returns why the host key was rejected, if it was. */
+    /** Returns the failure for a rejected host key, or empty if the key was not rejected. */
     Optional<Failure> refusal() {
         return Optional.ofNullable(refusal);
     }
@@ -75,7 +75,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                 .orElse(List.of());
     }
 
-    /** Returns empty if the known keys cannot be loaded, in which case the host is rejected. */
+    /** Loads the known host keys. Returns empty if they cannot be loaded, in which case the host is rejected. */
     private Optional<KnownHosts> known(Optional<PublicKeyBlob> presented) {
         try {
             return Optional.of(known.of(presented));

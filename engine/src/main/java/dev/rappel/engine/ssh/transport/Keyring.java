@@ -95,7 +95,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
         return new Keyring(List.copyOf(offered.values()), locked, notes);
     }
 
-    /** Whether a note reports this key file as unusable. */
+    /** Whether {@link #notes} lists this key file as unusable. */
     boolean isUnusable(Path file) {
         return notes.stream().anyMatch(note -> note.startsWith(file + SEPARATOR));
     }

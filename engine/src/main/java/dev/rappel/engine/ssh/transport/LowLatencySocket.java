@@ -43,13 +43,13 @@ final class LowLatencySocket extends Socket {
     }
 
     /**
-     * Tries each address in turn with a share of the timeout, because an unreachable one may never
-     * respond.
+     * Connects to the first reachable address. The timeout is divided among the addresses, because an unreachable
+     * address may never respond.
      */
     static LowLatencySocket toFirst(List<InetAddress> addresses, int port, Duration timeout, SourceAddress source)
             throws IOException {
         long end = System.nanoTime() + timeout.toNanos();
-        IOException error = new NoRouteToHostException("the name has no address");
+        IOException error = new NoRouteToHostException("the host name has no address");
         for (int i = 0; i < addresses.size(); i++) {
             long share = (end - System.nanoTime()) / (addresses.size() - i);
             try {

@@ -5,9 +5,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Runs blocking socket I/O on a platform thread. Once a virtual thread blocks on a socket, the JVM
- * keeps a poller thread in the kernel, which delays exit by a third of a second: more than the rest
- * of a short command's shutdown.
+ * Runs blocking socket I/O on a platform thread. Once a virtual thread blocks on a socket, the JVM starts a poller
+ * thread that waits in a system call and delays JVM exit by a third of a second. That is longer than the rest of a
+ * short command's shutdown.
  */
 public final class PlatformThread {
     private PlatformThread() {}
@@ -23,8 +23,8 @@ public final class PlatformThread {
     }
 
     /**
-     * Runs the task and waits for it. An interrupt is forwarded to the task without waiting for it
-     * to stop.
+     * Runs the task and waits for it to finish. If the caller is interrupted, the task is interrupted too, but is not
+     * awaited.
      */
     public static void run(String name, Work work) throws Failure, InterruptedException {
         FutureTask<Boolean> task = new FutureTask<>(() -> {

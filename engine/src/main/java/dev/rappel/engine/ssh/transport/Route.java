@@ -4,7 +4,7 @@ import dev.rappel.engine.ssh.config.SshSettings;
 import java.util.Optional;
 
 /**
- * How a host is reached; directly if both components are empty.
+ * The route to a host. The connection is direct if both components are empty.
  *
  * @param jump the connection to the last jump host
  * @param command a proxy command, run in the user's shell

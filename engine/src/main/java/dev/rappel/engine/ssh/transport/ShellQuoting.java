@@ -61,10 +61,7 @@ public final class ShellQuoting {
                 "script arguments must be scalars, not " + value.getClass().getSimpleName());
     }
 
-    /**
-     * Returns {@code ": command"} to append to a message, or "" unless the script is one short
-     * line.
-     */
+    /** Returns {@code ": command"} for appending to a message if the script is one short line, and "" otherwise. */
     public static String commandSuffix(String script) {
         String line = script.strip();
         return line.lines().count() != 1 || line.length() > 80 ? "" : ": " + line;

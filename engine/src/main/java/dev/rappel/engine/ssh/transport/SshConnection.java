@@ -90,8 +90,9 @@ public final class SshConnection implements AutoCloseable {
     }
 
     /**
-     * Opens a session. A host may allow few per connection ({@code MaxSessions}; hardening guides
-     * recommend two), so additional connections may be needed. They are closed with this one.
+     * Opens a session. A host may allow only a few sessions per connection ({@code MaxSessions}, for which hardening
+     * guides recommend two), so additional connections may be needed. Closing this connection also closes the
+     * additional ones.
      *
      * @param grow whether an additional connection may be opened
      * @throws OpenFailException if no session is currently available
@@ -129,8 +130,8 @@ public final class SshConnection implements AutoCloseable {
     }
 
     /**
-     * Returns the first unresponsive host on the route, including this one. Call it only after a
-     * failure, because it can take several seconds.
+     * Returns the first unresponsive connection among the jump hosts and the target host. This check can take several
+     * seconds, so call it only after a failure.
      */
     public Optional<SshConnection> firstUnresponsive() throws InterruptedException {
         Optional<SshConnection> before = via.isPresent() ? via.get().firstUnresponsive() : Optional.empty();

@@ -28,16 +28,19 @@ import net.schmizz.sshj.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the connections of a run. They share one configuration, the loaded keys and {@code
- * known_hosts} files, and one connection per jump host.
+ * Opens the connections of a run. The connections share one configuration, the loaded keys and {@code known_hosts}
+ * files, and one connection per jump host.
  */
 public final class SshConnector implements ConnectionFactory, AutoCloseable {
-    /** sshd allows six authentication attempts by default; one is reserved for a password. */
+    /**
+     * The maximum number of keys offered per connection. sshd allows six authentication attempts by default, and one
+     * is reserved for a password.
+     */
     private static final int MAX_KEYS_PER_CONNECTION = 5;
 
     /**
-     * Each unauthenticated connection incurs a 5 s penalty, and at 15 s the host blocks this client
-     * (PerSourcePenalties, OpenSSH 9.8 and later).
+     * The maximum number of connections per login. Each unauthenticated connection incurs a 5 s penalty, and the host
+     * blocks this client once the penalties reach 15 s (PerSourcePenalties, OpenSSH 9.8 and later).
      */
     private static final int MAX_LOGIN_ATTEMPTS = 3;
 
@@ -111,7 +114,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
     /**
      * Returns the route through the last host of a jump chain.
      *
-     * @param next the settings of the host behind it
+     * @param next the settings of the host to reach through that jump host
      */
     private Route through(
             SshTarget target,
@@ -176,7 +179,10 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         }
     }
 
-    /** Returns the arguments that ssh passes on to each hop: only the configuration file. */
+    /**
+     * Returns the arguments that select the configuration file, which are the only ones that ssh passes on to each
+     * hop.
+     */
     private static List<String> configFileArguments(List<String> arguments) {
         List<String> kept = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {

@@ -21,17 +21,17 @@ import net.schmizz.sshj.userauth.password.PasswordFinder;
 import net.schmizz.sshj.userauth.password.PasswordUtils;
 
 /**
- * Authenticates on one connection. Offers only methods that the host allows, because each attempt
- * counts toward {@code MaxAuthTries}, at which the host disconnects.
+ * Authenticates on one connection. Offers only methods that the host allows, because the host disconnects after
+ * {@code MaxAuthTries} attempts.
  */
 final class SshLogin {
     private static final String PUBLIC_KEY = "publickey";
 
-    /** sshd's disconnect message at {@code MaxAuthTries}. */
+    /** The message with which sshd disconnects when {@code MaxAuthTries} is reached. */
     private static final String TOO_MANY = "Too many authentication failures";
 
     /**
-     * The prompts that are answered with the password; the same rule as sshpass, which Ansible
+     * Matches the prompts that are answered with the password. This is the same rule as in sshpass, which Ansible
      * uses.
      */
     private static final Pattern PROMPT = Pattern.compile(".*assword.*", Pattern.DOTALL);
@@ -113,7 +113,7 @@ final class SshLogin {
         return false;
     }
 
-    /** Whether the host currently allows the method; true until it has listed its methods. */
+    /** Whether the host currently allows the method. Returns true if the host has not listed its methods yet. */
     private boolean allows(String method) {
         return !ended && (allowed.isEmpty() || allowed.contains(method));
     }
