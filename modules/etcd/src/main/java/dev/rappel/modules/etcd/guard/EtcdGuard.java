@@ -41,7 +41,10 @@ public final class EtcdGuard implements ServiceGuard {
         return affected;
     }
 
-    /** Also checks stopped members, which would start with an empty data directory too. */
+    /**
+     * Refuses a reboot after which a member would start with an empty data directory. Stopped members are checked
+     * too.
+     */
     private static void requireDataAfterReboot(HostAccess host, HostMembers onHost, GuardSettings settings)
             throws Failure, InterruptedException {
         // Without a task the guard is only ordering hosts. etcd.reboot runs this check itself.

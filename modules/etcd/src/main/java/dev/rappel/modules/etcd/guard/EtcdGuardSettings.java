@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The variables that the guard reads. The etcd modules take their defaults from the same ones. */
+/** The variables that the guard reads. The etcd modules take their defaults from the same variables. */
 record EtcdGuardSettings(
         @DefaultFromVariable("etcd_quorum_timeout") @DefaultValue("20s")
         Duration quorumTimeout,
@@ -21,12 +21,15 @@ record EtcdGuardSettings(
         @DefaultFromVariable("etcd_start_deadline") @DefaultValue("3m")
         Duration startDeadline) {
 
-    /** Read separately, so that another invalid variable cannot block a host without etcd. */
+    /**
+     * The name of the etcd unit. It is read separately, so that an invalid value in another variable cannot block a
+     * host without etcd.
+     */
     record ConfiguredUnit(
             @DefaultFromVariable(MemberAccess.UNIT_VARIABLE) @DefaultValue("etcd")
             String unit) {}
 
-    /** Read only before a reboot. */
+    /** The setting for the check of data mounts, which is read only before a reboot. */
     record Mounts(
             @DefaultFromVariable("etcd_assume_mounted") @DefaultValue("false")
             boolean assumeMounted) {}

@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  * An etcd member that is about to be interrupted.
  *
  * @param status its status before the interruption; empty if it did not respond
- * @param refusal why it rejects reads although it responds; it then rejects a leadership transfer
- *     too
+ * @param refusal the error if the member responds but rejects reads, in which case it also rejects a leadership
+ *     transfer
  * @param cluster the cluster ID; empty if no member could be queried
- * @param crashes detects a crash loop during startup; empty if it is not run by systemd
+ * @param crashes detects a crash loop during startup; empty if the member is not run by systemd
  * @param peers the peer connections that worked right before the interruption
  */
 record GuardedMember(
@@ -65,8 +65,8 @@ record GuardedMember(
             EnumSet.of(MemberReason.TIMEOUT, MemberReason.NO_LEADER, MemberReason.CONNECTION_REFUSED);
 
     /**
-     * Queries a running member. Returns empty if there is evidence that it contributes to no
-     * quorum: restarting such members one at a time would wait forever for the first to serve.
+     * Queries a running member. Returns empty if the member is known not to be part of a quorum. Such members are not
+     * guarded, because a rolling restart would wait forever for the first of them to serve.
      */
     static Optional<GuardedMember> find(
             HostAccess host, HostMembers.Member member, MemberAccessByHost connections, EtcdGuardSettings settings)
@@ -112,7 +112,8 @@ record GuardedMember(
     }
 
     /**
-     * With authentication enabled, a client certificate may be allowed only to list the members.
+     * Returns the error if the member rejects a read for lack of credentials. With authentication enabled, a client
+     * certificate may only be authorized to list the members.
      */
     private static Optional<String> refusal(HostAccess host, MemberAccessByHost connections)
             throws InterruptedException {
@@ -186,7 +187,10 @@ record GuardedMember(
         }
     }
 
-    /** Queries the cluster; before an act, also records which peer connections work. */
+    /**
+     * Queries the cluster and decides whether the member may be interrupted. Right before an interruption, also
+     * records which peer connections work.
+     */
     private GuardVerdict judgeNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
         ClusterState state = ClusterSurvey.of(host, connections);
         if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
@@ -259,7 +263,9 @@ record GuardedMember(
         return verdict;
     }
 
-    /** Returns the peers if every unresponsive one is running but has no reachable client port. */
+    /**
+     * Returns the state of the peers if every unresponsive peer is running and only its client port is unreachable.
+     */
     private static Optional<PeerCensus> runningOutOfReach(HostAccess host, ClusterState state)
             throws InterruptedException {
         if (host.partitionHosts().size() >= state.listed().size()
@@ -339,7 +345,10 @@ record GuardedMember(
         }
     }
 
-    /** A linearizable read proves that the member has caught up with a quorum. */
+    /**
+     * Returns why the member is not serving, or empty if a linearizable read succeeds, which proves that it has
+     * caught up with a quorum.
+     */
     private Optional<String> whyNotServing(HostAccess host) throws Failure, InterruptedException {
         if (status.isEmpty()) {
             return Optional.empty(); // it could not be queried before either

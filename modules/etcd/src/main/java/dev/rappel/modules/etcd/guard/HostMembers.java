@@ -32,7 +32,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
 
     enum State {
         ACTIVE,
-        /** Starting, stopping, or about to. */
+        /** The member is starting or stopping, or is about to do so. */
         CHANGING,
         STOPPED
     }

@@ -22,11 +22,12 @@ final class QuorumRules {
     private QuorumRules() {}
 
     /**
-     * Decides for a cluster that has listed its members: a quorum of healthy voters must remain.
+     * Decides whether a quorum of healthy voters remains without the member, for a cluster whose member list is
+     * known.
      *
-     * @param self the member's id; empty if it does not answer, in which case it counts as a voter
-     * @param stopped the members that will be down by then
-     * @param started the number of members that are down now and will have been started by then
+     * @param self the member's ID; empty if the member does not respond, in which case it counts as a voter
+     * @param stopped the members that will be down when this member is stopped
+     * @param started the number of members that are down now but will have been started before this member is stopped
      */
     static GuardVerdict judge(ClusterState state, String host, Optional<Long> self, Set<Long> stopped, int started) {
         List<ListedMember> voters = state.voters();
@@ -78,7 +79,7 @@ final class QuorumRules {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.LEADER,
                     host + " is the leader",
-                    "leadership keeps returning to it; wait until elections stop, then run again",
+                    "leadership keeps returning to this member; wait until elections stop, then run again",
                     seen,
                     Optional.of(LeadershipTransfer.act(Optional.empty())));
         }
@@ -86,8 +87,8 @@ final class QuorumRules {
     }
 
     /**
-     * Decides for a cluster that cannot be queried: allows one host at a time, and only while all
-     * peers are running.
+     * Returns the verdict for a cluster that cannot be queried. Allows one host at a time, and only while all peers
+     * are running.
      *
      * @param cause why the query failed
      * @param remedy how to let the guard query the cluster
@@ -144,7 +145,7 @@ final class QuorumRules {
             case TIMEOUT, NO_LEADER, NOT_RUNNING, HOST_UNREACHABLE, LEARNER ->
                 "check the cluster with the playbook etcd-health";
             case CONNECTION_REFUSED, UNKNOWN ->
-                "set etcd_endpoint, with TLS also etcd_client_cacert, etcd_client_cert and etcd_client_key";
+                "set etcd_endpoint; with TLS, also set etcd_client_cacert, etcd_client_cert and etcd_client_key";
         };
     }
 

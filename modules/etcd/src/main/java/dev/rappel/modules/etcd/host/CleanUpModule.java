@@ -156,8 +156,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
     }
 
     /**
-     * Whether the host is as {@code etcd.leave} leaves it: the unit disabled, and its data moved
-     * aside.
+     * Whether the member has been retired by {@code etcd.leave}, which disables its unit and moves its data aside.
      */
     private static boolean isRetired(State state) {
         DiscoveredMember member = state.member;

@@ -53,7 +53,7 @@ public final class MemberModules {
         return new MemberRestartModule(caches().digests());
     }
 
-    /** Returns a discovery that uses the shared cache of binary versions. */
+    /** Returns a {@code MemberDiscovery} that uses the shared cache of binary versions. */
     public MemberDiscovery discovery() {
         return new MemberDiscovery(caches().digests());
     }

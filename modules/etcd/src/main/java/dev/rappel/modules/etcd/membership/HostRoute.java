@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a host reaches an IP address.
+ * The route from a host to an IP address.
  *
  * @param local whether the address is one of the host's own
- * @param source the address that the host connects from; empty without a route or without {@code
- *     ip}
+ * @param source the address that the host connects from; empty if there is no route or the {@code ip} command is
+ *     missing
  */
 record HostRoute(String address, boolean local, Optional<String> source) {
     /** Resolves a name or address on a host; empty if it does not resolve. */

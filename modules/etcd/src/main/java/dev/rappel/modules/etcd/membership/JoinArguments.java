@@ -23,7 +23,7 @@ public record JoinArguments(
         Optional<Path> certificates,
 
         @Doc("The DNS name or IP address at which peers and clients reach the new member. Defaults to the source"
-                + " address of its host's route to them.")
+                + " address of its host's route to the existing members.")
         @DefaultFromVariable("etcd_address")
         @ExampleValue("10.0.0.14")
         Optional<String> address,
@@ -66,7 +66,10 @@ public record JoinArguments(
                 host -> Optional.of(call.on(host).start(data, unitTimeout)));
     }
 
-    /** Keeps the unit's own timeout unless transferring the data may take longer. */
+    /**
+     * Returns the arguments for starting the member. The unit's own timeout applies unless the data transfer may take
+     * longer.
+     */
     MemberRestartArguments start(long data, Duration unitTimeout) {
         Duration needed = Duration.ofSeconds(data / SLOW_DISK_BYTES_PER_SECOND);
         return new MemberRestartArguments(

@@ -37,7 +37,9 @@ import java.util.Set;
 /** Adds a host to the cluster as a voting member. */
 public final class JoinModule implements Module<JoinArguments, JoinModule.State> {
     /**
-     * @param left the acts that remain until the host runs a voter
+     * The progress of a host's join.
+     *
+     * @param left the actions that remain until the host runs a voting member
      * @param refusal why the host cannot join
      * @param warnings warnings about the state of the cluster after the play
      */
@@ -62,7 +64,10 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
           become: true
         """);
 
-    /** etcd rejects membership changes until all members have been connected for 5 seconds. */
+    /**
+     * How long a membership change is retried. etcd rejects such changes until all members have been connected for 5
+     * seconds.
+     */
     private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(60);
 
     private static final long MAX_BINARY_SIZE = 256 << 20;
@@ -195,7 +200,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         return ModuleCall.nothing();
     }
 
-    /** The size of the largest database. */
+    /** Returns the size of the largest database among the members. */
     private static long data(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         return ClusterQuery.at(host, connections).answered().stream()
                 .mapToLong(a -> a.status().dbSize())
@@ -216,7 +221,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                 .findFirst();
     }
 
-    /** Copies through the controller, so that hosts need no SSH access to each other. */
+    /** Copies a file through the controller, so that hosts need no SSH access to each other. */
     private static void copy(HostAccess host, JoinStep.CopyFile copy) throws Failure, InterruptedException {
         String from = copy.host();
         String path = copy.from();

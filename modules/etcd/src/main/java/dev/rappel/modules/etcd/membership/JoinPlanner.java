@@ -186,7 +186,7 @@ record JoinPlanner(
         }
     }
 
-    /** Another unfinished join is no obstacle if this run completes it first. */
+    /** Checks that an unfinished join belongs to another host that this run handles before the current one. */
     private void checkJoinsEarlier(ListedMember learner, String learnerHost) throws Failure {
         List<String> order =
                 host.partitionHosts().stream().map(HostAccess::name).toList();
@@ -267,10 +267,9 @@ record JoinPlanner(
     }
 
     /**
-     * Checks that the host has no other member or leftover data, which would keep the new member
-     * from starting.
+     * Checks that the host has no other member or leftover data, which would keep the new member from starting.
      *
-     * @return the act that retires the package's default member, if one runs
+     * @return the action that stops the default member started by the etcd package, if that member is running
      */
     private Optional<Act> clearHost(DiscoveredMember newHost, ReferencedFiles references, NameAndAddressMapping own)
             throws Failure, InterruptedException {
@@ -319,7 +318,7 @@ record JoinPlanner(
                 .collect(Collectors.joining(","));
     }
 
-    /** Maps the names of the source's member, inventory host and node to those of the new one. */
+    /** Maps the source's member name, inventory name and hostname to those of the new member. */
     private SequencedMap<String, String> names(ListedMember listed, String source, String from, String to) {
         Map<String, String> names = new HashMap<>();
         names.put(source, host.name());

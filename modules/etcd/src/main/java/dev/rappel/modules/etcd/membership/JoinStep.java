@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The parts of a join that scripts on the new host cannot do. */
+/** The steps of a join that cannot be performed by a script on the new host. */
 sealed interface JoinStep extends Effect {
     String CLUSTER = "cluster";
 
@@ -19,7 +19,7 @@ sealed interface JoinStep extends Effect {
      */
     record CopyFile(String host, String from, String to, MemberFileOwnership.Permissions rights) implements JoinStep {}
 
-    /** Cancels the cluster's downgrade: while one is enabled, no member can start without data. */
+    /** Cancels the cluster's downgrade, because a member without data cannot start while a downgrade is enabled. */
     record CancelDowngrade() implements JoinStep {
         @Override
         public Map<String, String> details() {

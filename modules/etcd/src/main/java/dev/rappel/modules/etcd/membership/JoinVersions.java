@@ -33,7 +33,7 @@ final class JoinVersions {
                 .reduce((best, next) -> minor(next).compareTo(minor(best)) > 0 ? next : best);
     }
 
-    /** A warning if the members run more than one minor version. */
+    /** Returns a warning if the members run more than one minor version. */
     static Optional<String> mixedVersions(ClusterState cluster) {
         List<MinorVersion> minors = cluster.answered().stream()
                 .map(JoinVersions::minor)
@@ -51,9 +51,8 @@ final class JoinVersions {
     }
 
     /**
-     * Returns whether an enabled downgrade must be cancelled for a join. That is only done for two
-     * voters, which cannot spare a member for a restart and so can neither finish it nor roll it
-     * back.
+     * Returns whether an enabled downgrade must be cancelled for a join. This applies only to a cluster of two
+     * voters, which loses its quorum on any restart and so can neither finish the downgrade nor roll it back.
      *
      * @throws Failure if the downgrade can and must be finished first
      */
@@ -73,7 +72,10 @@ final class JoinVersions {
                 .anyMatch(MemberStatus.Downgrade::enabled);
     }
 
-    /** Cancels the downgrade and waits until no member reports it: etcd's reply proves nothing. */
+    /**
+     * Cancels the downgrade and waits until no member reports it, because a successful reply does not prove that it
+     * was cancelled.
+     */
     static void cancelDowngrade(HostAccess host, MemberAccessByHost connections, Duration timeout)
             throws Failure, InterruptedException {
         Countdown time = new Countdown(timeout);

@@ -18,9 +18,10 @@ final class LearnerHosts {
     private LearnerHosts() {}
 
     /**
-     * Returns the host of each such learner by member id, for hosts of the play.
+     * Returns the hosts of the play that have a learner that is not serving, keyed by member ID.
      *
-     * @param addresses gives {@code etcd_address} of a host, which behind NAT is not one of its own
+     * @param addresses returns the {@code etcd_address} of a host, which behind NAT is not a local address of that
+     *     host
      */
     static Map<Long, String> find(HostAccess host, ClusterState cluster, Function<String, Optional<String>> addresses)
             throws Failure, InterruptedException {

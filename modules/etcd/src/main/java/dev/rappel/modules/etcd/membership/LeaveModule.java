@@ -155,8 +155,8 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     /**
-     * During planning, learners are not yet promoted and hosts without a member have yet to join;
-     * both count as voters.
+     * Returns the number of voters after the removal. Learners and hosts that have yet to join count as voters,
+     * because they are not promoted during planning.
      */
     private static int votersAfterRemoval(ClusterState cluster, MembersToRemove leaving) {
         long others = cluster.listed().stream()
@@ -184,7 +184,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                                 ? state.member.get().name() + " is the only voter of the cluster"
                                 : "removing %s leaves two voters, and the cluster stops if either fails"
                                         .formatted(state.member.get().name()),
-                        "add a new host to the inventory group etcd: it joins first");
+                        "add a new host to the inventory group etcd, so that a new member joins first");
             }
             // One of two voters cannot be removed once stopped, because the removal needs its vote.
             boolean stopped = state.voters > 1;
@@ -228,10 +228,10 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     /**
-     * Returns the guard verdict for one of two voters. It is removed before it is stopped, so the
-     * other forms a quorum alone. Pure.
+     * Returns the guard verdict for removing one of two voters. The member is removed before it is stopped, so the
+     * remaining voter forms a quorum alone. Has no side effects.
      *
-     * @param denied the verdict for stopping it
+     * @param denied the guard's verdict on stopping the member
      */
     static GuardVerdict ofTwo(GuardVerdict.Denied denied, ClusterState state, String host) {
         List<ListedMember> voters = state.voters();

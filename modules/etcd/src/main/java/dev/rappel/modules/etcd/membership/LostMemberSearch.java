@@ -5,7 +5,7 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a member named by the operator is lost, derived from the cluster state alone. */
+/** The result of checking, from the cluster state alone, whether a member named by the operator is lost. */
 public sealed interface LostMemberSearch {
     /**
      * No member is lost, or the named member is serving.
@@ -27,10 +27,10 @@ public sealed interface LostMemberSearch {
         }
     }
 
-    /** A member does not serve, and none was named. */
+    /** A member is not serving, and the operator has named no member to remove. */
     record Unnamed(ListedMember member) implements LostMemberSearch {}
 
-    /** A member cannot be queried, but its peers still hear it. */
+    /** A member cannot be queried, but is still in contact with its peers. */
     record Heard(ListedMember member) implements LostMemberSearch {}
 
     /** The members that this result considers lost. */
@@ -42,7 +42,7 @@ public sealed interface LostMemberSearch {
         };
     }
 
-    /** Searches the cluster's state; pure. */
+    /** Searches the cluster state for lost members. Has no side effects. */
     static LostMemberSearch in(MembersToRemove named) {
         ClusterState cluster = named.cluster();
         List<String> names = named.names();

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * The members that the operator asked to remove, resolved against the current cluster.
  *
  * @param names the names as given
- * @param listed those still in the member list
- * @param learnerHosts the hosts of learners that do not serve, by member id
+ * @param listed the named members that are still in the member list
+ * @param learnerHosts the hosts of learners that are not serving, by member ID
  */
 record MembersToRemove(
         List<String> names, List<ListedMember> listed, ClusterState cluster, Map<Long, String> learnerHosts) {
@@ -27,9 +27,9 @@ record MembersToRemove(
     }
 
     /**
-     * Resolves names to members; pure.
+     * Resolves names to members. Has no side effects.
      *
-     * @param names member names, host names or member ids
+     * @param names member names, host names or member IDs
      * @throws Failure of kind REFUSED if a name is ambiguous
      */
     static MembersToRemove find(List<String> names, ClusterState cluster, Map<Long, String> learnerHosts)
@@ -71,7 +71,7 @@ record MembersToRemove(
         return cluster.byId(member.id()).filter(a -> a.status().leader() != 0).isEmpty();
     }
 
-    /** The members that do not serve: they leave before others join. */
+    /** Returns the members to remove that are not serving. They are removed before new members join. */
     List<ListedMember> lost() {
         return listed.stream().filter(m -> isUnavailable(m, cluster)).toList();
     }
@@ -83,7 +83,7 @@ record MembersToRemove(
                         listed.stream().filter(m -> m.id() == a.status().id()).findFirst());
     }
 
-    /** Whether a host belongs to a member to remove, which may have left already. */
+    /** Whether the host's member is to be removed, or has been removed already. */
     boolean concern(String host) {
         return on(host).isPresent() || (cluster.on(host).isEmpty() && names.contains(host));
     }
@@ -101,7 +101,7 @@ record MembersToRemove(
                         && discovered.option("name").filter(names::contains).isPresent());
     }
 
-    /** The number of hosts in the play that keep or get a member. */
+    /** Returns the number of hosts in the play that will run a member afterwards. */
     long stayingHosts() {
         return cluster.reports().stream()
                 .filter(report -> !concern(report.host()))

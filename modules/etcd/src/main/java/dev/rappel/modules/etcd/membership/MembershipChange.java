@@ -76,8 +76,8 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
     }
 
     /**
-     * Removes a member and waits until a remaining member has applied the removal. Until then, it
-     * may still need the leaving member's vote.
+     * Removes a member and waits until a remaining member has applied the removal. Until then, the cluster may still
+     * need the removed member's vote.
      */
     void remove(long id) throws Failure, InterruptedException {
         until(list -> list.stream().noneMatch(m -> m.id() == id), REMOVAL_TIMEOUT, member -> member.remove(id));
@@ -92,7 +92,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
         }
     }
 
-    /** Whether a remaining voter no longer lists the removed member; pure. */
+    /** Whether a remaining voter no longer lists the removed member. Has no side effects. */
     static boolean isKnown(ClusterState cluster, long removed) {
         return cluster.answered().stream()
                 .filter(a -> a.status().id() != removed && !a.status().learner())
@@ -101,8 +101,9 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
     }
 
     /**
-     * Returns the leader's host, or else that of the first serving voter. A removed member exits as
-     * soon as the leader drops it, possibly before it has answered the request.
+     * Returns the host through which to send the change: the leader's, or else the first serving voter's. The leader
+     * is preferred because a removed member exits as soon as the leader drops it, possibly before responding to the
+     * request.
      */
     static HostAccess coordinator(ClusterState cluster, List<HostAccess> hosts) throws Failure {
         List<HostAccess> voters = cluster.voters(hosts);

@@ -96,7 +96,10 @@ record NameAndAddressMapping(
         return url;
     }
 
-    /** Maps only the last path segment: a parent directory named like a member is a coincidence. */
+    /**
+     * Maps the last segment of a path. Parent directories are left unchanged, even if they happen to be named like a
+     * member.
+     */
     String path(String path) {
         int last = path.lastIndexOf('/') + 1;
         return path.substring(0, last) + name(path.substring(last));
@@ -115,7 +118,7 @@ record NameAndAddressMapping(
         return text;
     }
 
-    /** Names with the longer ones first, so that a short one does not match within another. */
+    /** Sorts the names by descending length, so that a short name does not match inside a longer one. */
     static SequencedMap<String, String> longestFirst(Map<String, String> names) {
         SequencedMap<String, String> sorted = new LinkedHashMap<>();
         names.entrySet().stream()

@@ -67,7 +67,8 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
     }
 
     /**
-     * The peers' view counts: on the host itself, its name often resolves to a loopback address.
+     * Resolves a name on the source host, as the peers would. On the new host itself, its own name often resolves to
+     * a loopback address.
      */
     private List<String> resolveOnSource(String name) throws Failure, InterruptedException {
         List<String> addresses = NameAndAddressMapping.isAddress(name)
@@ -97,7 +98,10 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
                         "set etcd_address to a name or address of that host"));
     }
 
-    /** For a listener that the source does not advertise, as behind NAT or a load balancer. */
+    /**
+     * Returns the new member's counterpart of an address that the source member listens on but does not advertise,
+     * such as behind NAT or a load balancer.
+     */
     private String unadvertised(String old) throws Failure, InterruptedException {
         Optional<String> own = given.filter(NameAndAddressMapping::isAddress);
         return own.isPresent() && HostRoute.to(host, own.get()).stream().noneMatch(HostRoute::isRemote)
@@ -111,7 +115,7 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
                 .findFirst()
                 .orElseThrow(() -> refused(
                         "cannot determine the source address from which the host reaches " + other,
-                        "set etcd_address for it in the inventory"));
+                        "set etcd_address for this host in the inventory"));
     }
 
     /** Checks that the new host can resolve the names of its peers. */

@@ -19,16 +19,16 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * The configuration of a new member, derived from that of a healthy one. Pure.
+ * The configuration of a new member, derived from that of a healthy member without any I/O.
  *
- * @param config as the new member will read it
- * @param files the texts that differ from the source's, by path
- * @param flags all options as flags, for the binary to parse
+ * @param config the configuration as the new member will read it
+ * @param files the contents of the files that differ from the source's, by path
+ * @param flags all options as command-line flags, for validation by the etcd binary
  */
 record NewMemberConfig(MemberConfig config, SequencedMap<String, String> files, List<String> flags) {
     /**
-     * etcd rejects every kind of discovery beside {@code initial-cluster}, and a discovery token
-     * without endpoints (server/embed/config.go, {@code Validate}).
+     * Matches the discovery options. etcd rejects them in combination with {@code initial-cluster}, and rejects a
+     * discovery token without endpoints (server/embed/config.go, {@code Validate}).
      */
     private static final Pattern DISCOVERY =
             Pattern.compile("discovery(-(srv|endpoints|token|config|cert|key|cacert|user|password))?");

@@ -47,7 +47,7 @@ final class NewMemberSetup {
     private final LocalCertificateDirectory certificates;
     private final SequencedMap<String, NewFile> files = new LinkedHashMap<>();
 
-    /** Files that are not text, each with its path on the source and its SHA-256. */
+    /** The binary files to copy, each with its path on the source host and its SHA-256. */
     private final SequencedMap<String, BinaryFile> binaryFiles = new LinkedHashMap<>();
 
     private record BinaryFile(String like, String sha256) {}

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tests a new member's peer certificate before anything is changed: a learner that its peers reject
- * waits for its data forever.
+ * Tests a new member's peer certificate before anything is changed, because a learner that is rejected by its peers
+ * never receives its data.
  *
  * @param host the new host
  * @param certificate the certificate that the member will present, with its {@code key}
- * @param authorities the CAs that it verifies its peers with; empty if it does not verify them
+ * @param authorities the CAs with which the member verifies its peers; empty if it does not verify them
  */
 record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader key, Optional<PemReader> authorities) {
     private static final String RENEW = "have a CA that the members trust issue a new certificate for ";

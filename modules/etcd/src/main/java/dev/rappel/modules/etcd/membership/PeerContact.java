@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one member's metrics say about a peer. This is the cluster's own view of who is alive, and
- * does not depend on SSH or on the peer's client port.
+ * The state of a member's connection to a peer, according to its metrics. It shows whether the cluster considers the
+ * peer alive, independently of SSH and of the peer's client port.
  *
  * @param connected whether a raft stream to the peer is open
- * @param receivedBytes the size of all raft messages received from it
+ * @param receivedBytes the total size of the raft messages received from the peer
  */
 record PeerContact(boolean connected, double receivedBytes) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -44,7 +44,7 @@ record PeerContact(boolean connected, double receivedBytes) {
                 .sum();
     }
 
-    /** Returns a voter among {@code suspects} that the healthy members still hear. */
+    /** Returns a voter among {@code suspects} that is still in contact with the healthy members. */
     static Optional<ListedMember> findHeard(
             HostAccess host,
             MemberAccessByHost connections,
@@ -61,11 +61,11 @@ record PeerContact(boolean connected, double receivedBytes) {
     }
 
     /**
-     * Neither metric is enough alone. A member that refuses incoming connections counts as
-     * disconnected while it still sends, and a dead host counts as connected until its streams time
-     * out.
+     * Polls the metrics for a suspect that still sends messages or stays connected. Both metrics are needed, because
+     * a member that refuses incoming connections appears disconnected while it still sends, and a dead host appears
+     * connected until its streams time out.
      *
-     * @param timeout how long a peer may be connected but silent before it counts as alive
+     * @param timeout how long a peer must stay connected without sending to count as alive
      */
     static Optional<ListedMember> findHeard(
             HostAccess host, Metrics metrics, List<ListedMember> suspects, Duration timeout)
@@ -110,11 +110,13 @@ record PeerContact(boolean connected, double receivedBytes) {
         return metrics;
     }
 
-    /** The refusal to treat a member that its peers hear as lost. */
+    /**
+     * Returns the error for a member that cannot be removed as lost because it is still in contact with its peers.
+     */
     static Failure notLost(ListedMember member) {
         return Failure.of(
                         Failure.Kind.REFUSED,
-                        "%s is not lost: its peers still hear it, but it cannot be queried on a host of this play"
+                        "%s is not lost: its peers still receive messages from it or are connected to it, but it cannot be queried on a host of this play"
                                 .formatted(MembersToRemove.names(List.of(member))))
                 .help("restore SSH access to its host and include that host in the play; to remove it as lost, stop"
                         + " etcd there or power the host off first");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files that a member's options refer to, as absolute paths. Pure.
+ * The files that a member's options refer to, as absolute paths. Performs no I/O.
  *
  * @param directory the member's working directory, against which etcd resolves relative paths
  */
@@ -21,7 +21,7 @@ record ReferencedFiles(MemberConfig config, String directory) {
         return config.value(option).flatMap(this::absolute);
     }
 
-    /** The data directory, also where it is etcd's default. */
+    /** Returns the configured data directory, or etcd's default if none is set. */
     Optional<String> dataDir() {
         return absolute(config.value("data-dir")
                 .filter(value -> !value.isEmpty())
@@ -39,7 +39,8 @@ record ReferencedFiles(MemberConfig config, String directory) {
     }
 
     /**
-     * The keys in {@code auth-token}. All members need the same ones to accept each other's tokens.
+     * Returns the key files named in {@code auth-token}. All members need the same keys to accept each other's
+     * tokens.
      */
     List<String> tokenKeys() {
         return config.value("auth-token").stream()

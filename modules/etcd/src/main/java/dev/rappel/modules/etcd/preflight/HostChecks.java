@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks one host before a change of version; pure. */
+/** Checks one host before a version change. Has no side effects. */
 final class HostChecks {
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
@@ -50,9 +50,9 @@ final class HostChecks {
     }
 
     /**
-     * Checks that the options can be translated. Skips a member whose previous configuration was
-     * kept, since that is restored in full, and a stopped member, since the version its options
-     * target is unknown.
+     * Checks that the options can be translated. Skips a member whose previous configuration was backed up, because
+     * the backup is restored in full. Also skips a stopped member, because it is unknown which version its options
+     * are written for.
      */
     private void options(HostReport seen) {
         Optional<MinorVersion> runs = context.runs(seen).map(MinorVersion::of);

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds what a later step of a change across several minors would refuse, so that the first step
- * does not start. The first step has its own preflight.
+ * Finds problems that would block a later step of a change across several minor versions, so that they are reported
+ * before the first step starts. The first step has its own preflight.
  */
 final class LaterSteps {
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record LocalReleaseDirectory(Path path, List<Archive> archives) {
     private static final Pattern NAME = Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-([a-z0-9]+)\\.tar\\.gz");
 
-    /** Hosts usually share the controller's architecture; a mismatch is detected later. */
+    /** The controller's architecture, which the hosts usually share. A mismatch is detected later. */
     private static final String LOCAL_ARCHITECTURE =
             System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
 

@@ -24,8 +24,8 @@ record MinimumPatches(int members, int target, String fault) {
             "3.6 to 3.7", new MinimumPatches(11, 4, "it crashes on log entries written by 3.5 members"));
 
     /**
-     * Returns the minimum patches of a step. If the versions are not adjacent minors, as for a
-     * patch change, only the target minimum applies, taken from the step that leads to the target.
+     * Returns the minimum patch releases for a step. If the minor versions are not adjacent, as in a patch update,
+     * only the minimum for the target applies. It is taken from the step that leads to the target version.
      */
     static MinimumPatches of(MinorVersion from, MinorVersion to) {
         if (from.isNextTo(to)) {

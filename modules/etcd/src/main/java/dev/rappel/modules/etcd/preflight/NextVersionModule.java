@@ -33,9 +33,8 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
     /**
      * The cluster's progress towards the target version.
      *
-     * @param from the minor version that this step leaves: the farthest from the target that
-     *     members still run
-     * @param planned whether the cluster only reaches that version through earlier planned acts
+     * @param from the minor version that this step starts from, which is the running version farthest from the target
+     * @param planned whether the cluster reaches that version only after earlier tasks of the plan have run
      * @param laterProblems the problems that would block a later step
      * @param rollback whether the step abandons an unfinished downgrade
      * @param running the versions that the members run; empty after a planned rollback
@@ -56,7 +55,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
             return from.towards(MinorVersion.of(target));
         }
 
-        /** The minors whose release is still needed. */
+        /** Returns the minor versions whose release archives are still needed. */
         private Stream<MinorVersion> way(VersionNumber target) {
             MinorVersion end = MinorVersion.of(target);
             return Stream.iterate(to(target), minor -> minor.towards(end))
@@ -65,9 +64,10 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
     }
 
     /**
-     * The cluster has arrived at this minor.
+     * Records that the cluster has reached this minor version.
      *
-     * @param running empty after a rollback, which restores whatever patch each host kept
+     * @param running the versions that the members run; empty after a rollback, which restores whichever patch
+     *     release each host has backed up
      */
     private record Arrived(MinorVersion minor, Set<VersionNumber> running) implements Effect {}
 
@@ -85,7 +85,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
                       register: first
                     """)
             .results(
-                    text("from", "The minor that the cluster runs."),
+                    text("from", "The minor version that the cluster runs."),
                     text("to", "The next minor version; equal to `from` once the target is reached."),
                     text("version", "The version to install in this step."),
                     text("archive", "The local path of its release archive."),
@@ -156,12 +156,13 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
     }
 
     /**
-     * Returns the target of an unfinished downgrade that leads away from the wanted version.
+     * Returns the target of an unfinished downgrade that moves away from the requested version.
      *
-     * <p>Once the downgrade is cancelled, an interrupted rollback looks like an interrupted upgrade
-     * and is finished as one, unless no upgrade would have installed the wanted patch.
+     * <p>Once the downgrade is cancelled, an interrupted rollback is indistinguishable from an interrupted upgrade.
+     * It is then completed as an upgrade, unless the requested patch release is one that an upgrade would not have
+     * installed.
      *
-     * @param enabled the target of the downgrade that is enabled
+     * @param enabled the target of the enabled downgrade
      */
     static Optional<MinorVersion> abandonedDowngrade(
             Set<VersionNumber> running, Optional<MinorVersion> enabled, NextVersionArguments args) {

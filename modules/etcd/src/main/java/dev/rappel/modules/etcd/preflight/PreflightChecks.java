@@ -27,14 +27,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** Finds everything that blocks a change of version, at once; pure. */
+/** Finds all problems that block a version change. Has no side effects. */
 final class PreflightChecks {
     private static final double MAX_CLOCK_SKEW_SECONDS = 5;
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     static final ClusterProblem AUTHENTICATION_ACROSS_34 = new ClusterProblem(
             "the cluster",
-            "authentication is on, and etcd 3.4 and 3.5 store passwords differently: users would lose theirs",
+            "authentication is on, and etcd 3.4 and 3.5 store passwords differently, so users would lose their"
+                    + " passwords",
             "run etcdctl auth disable and delete the users first; recreate them afterwards");
 
     private final PreflightContext context;
@@ -55,7 +56,7 @@ final class PreflightChecks {
         return List.copyOf(new LinkedHashSet<>(checks.found));
     }
 
-    /** The hosts whose old binary can never run again after this step; empty for most steps. */
+    /** Returns the hosts that cannot roll back to their old binary after this step; empty for most steps. */
     static List<String> oneWay(PreflightContext context, PreflightArguments args) {
         MinorVersion to = MinorVersion.of(args.to());
         return context.hosts().stream()
@@ -68,8 +69,8 @@ final class PreflightChecks {
     }
 
     /**
-     * Describes the outage that clients will see although nothing is blocked; empty if other
-     * members keep serving.
+     * Describes the outage that the change will cause for clients, which does not block it; empty if other members
+     * keep serving.
      */
     static Optional<String> outage(PreflightContext context, PreflightArguments args) {
         List<ListedMember> voters = context.cluster().voters();
@@ -164,7 +165,10 @@ final class PreflightChecks {
                 && context.cluster().reports().stream().allMatch(PreflightChecks::wasRefused);
     }
 
-    /** A member that reports its status without authentication may still refuse a read. */
+    /**
+     * Whether the member failed to respond or rejected a read. A member that reports its status without
+     * authentication may still reject reads.
+     */
     private static boolean wasRefused(MemberReport seen) {
         return switch (seen) {
             case MemberReport.Silent _ -> true;
@@ -233,7 +237,8 @@ final class PreflightChecks {
     }
 
     /**
-     * Members that are down or already on the target need no restart that the quorum would miss.
+     * Blocks a rollback that must restart one of only two voters. Members that are down or already run the target
+     * version are ignored, because they need no restart that would break the quorum.
      */
     private void twoVotersOnRollback() {
         ClusterState cluster = context.cluster();

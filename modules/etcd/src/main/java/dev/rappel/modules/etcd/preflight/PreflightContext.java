@@ -54,7 +54,10 @@ record PreflightContext(
     private static final double NANOS = 1e9;
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
-    /** The first 3.4 patch that survives an AuthStatus request sent to a 3.5 member. */
+    /**
+     * The first 3.4 patch release that does not crash when a 3.5 member of its cluster receives an AuthStatus
+     * request.
+     */
     private static final int READS_AUTH_STATUS = 31;
 
     PreflightContext {

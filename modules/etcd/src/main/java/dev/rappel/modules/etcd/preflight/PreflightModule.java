@@ -151,10 +151,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                 .toList());
     }
 
-    /**
-     * Shows the changes of configuration with {@code -v}; the plan of `etcd.config` shows them line
-     * by line.
-     */
+    /** Reports the configuration changes with {@code -v}. The plan of {@code etcd.config} shows them line by line. */
     @Override
     public Optional<Message> message(State state, ModuleCall<PreflightArguments> call) {
         Value.ListValue rewrites = rewrites(state, call);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * A step from one minor version to the next, and the problems that block it; pure.
+ * A step from one minor version to the next, and the problems that block it. Performs no I/O.
  *
  * @param from the minor version that the members run, ignoring those already on the target
  * @param walkable whether the versions are equal or adjacent
@@ -66,7 +66,7 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
         return others.first().compareTo(to) < 0 ? others.first() : others.last();
     }
 
-    /** Returns why a release is too old to be installed on a cluster of another minor. */
+    /** Returns a problem if the release is too old to be installed on a cluster that runs another minor version. */
     static Optional<ClusterProblem> tooOld(MinorVersion from, VersionNumber target) {
         MinorVersion to = MinorVersion.of(target);
         MinimumPatches minimums = MinimumPatches.of(from, to);

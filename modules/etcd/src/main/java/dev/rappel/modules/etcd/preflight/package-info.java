@@ -1,9 +1,9 @@
 /**
  * Finds everything that blocks a version change, before anything is changed.
  *
- * <p>{@link dev.rappel.modules.etcd.preflight.PreflightContext} gathers the state, and the pure
- * {@link dev.rappel.modules.etcd.preflight.PreflightChecks} evaluates it. This package must not
- * depend on the tasks that follow it.
+ * <p>{@link dev.rappel.modules.etcd.preflight.PreflightContext} gathers the state, and {@link
+ * dev.rappel.modules.etcd.preflight.PreflightChecks} evaluates it without side effects. This package must not depend
+ * on the tasks that run after the preflight.
  */
 @NullMarked
 package dev.rappel.modules.etcd.preflight;

@@ -11,11 +11,14 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides from the hosts' data whether they and a snapshot belong to one cluster. */
+/** Determines from the hosts' data directories whether the hosts and a snapshot belong to the same cluster. */
 record ClusterLineage(List<MemberToRestore> members) {
     /** How a snapshot relates to the hosts. */
     enum Origin {
-        /** The snapshot is from the hosts' cluster, or from one that it was restored from. */
+        /**
+         * The snapshot was taken from the hosts' cluster, or from a cluster that the hosts' cluster was restored
+         * from.
+         */
         OWN,
         /** The snapshot records a different cluster. */
         FOREIGN,
@@ -27,7 +30,10 @@ record ClusterLineage(List<MemberToRestore> members) {
         members = List.copyOf(members);
     }
 
-    /** The hosts that have data, by cluster id. Those of a half-finished restore are one entry. */
+    /**
+     * Returns the hosts that have data, grouped by cluster ID. The hosts of a partially completed restore form one
+     * group.
+     */
     SequencedMap<String, List<String>> clusters() {
         List<MemberToRestore> left = new ArrayList<>(members);
         left.removeIf(member -> member.data().cluster().isEmpty());

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 
 /**
- * A possible member of the old cluster that the restore leaves out.
+ * A possible member of the old cluster that is not part of the restore.
  *
- * @param via the host of the restore that names it, and through which it is queried
+ * @param via the restored host on which this member was found, and through which it is queried
  */
 record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Source source, MemberToRestore via) {
     /** Where the member was found, most reliable source first. */
@@ -31,10 +31,11 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
     }
 
     /**
-     * Lists the members that the hosts' data, their configuration or the inventory name, each once.
+     * Returns the distinct excluded members that appear in the hosts' data, in their configuration or in the
+     * inventory.
      *
-     * @param initialCluster the members of the new cluster, which are not listed
-     * @param inventory the addresses of the hosts that the play leaves out, by name
+     * @param initialCluster the members of the new cluster, which are omitted from the result
+     * @param inventory the addresses of the hosts that are not in the play, by name
      */
     static List<ExcludedMember> of(List<MemberToRestore> hosts, String initialCluster, Map<String, String> inventory) {
         Set<String> seen = new HashSet<>(urlsByName(initialCluster).values().stream()
@@ -80,7 +81,7 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
         return found;
     }
 
-    /** Whether an old member is one of the new cluster, by its id or by a peer URL. */
+    /** Whether a member of the old cluster is also in the new cluster, matched by ID or peer URL. */
     static boolean isIncluded(ListedMember member, List<MemberToRestore> hosts, String initialCluster) {
         return hosts.stream().anyMatch(host -> host.data().member().equals(Optional.of(member.id())))
                 || urlsByName(initialCluster).values().stream()

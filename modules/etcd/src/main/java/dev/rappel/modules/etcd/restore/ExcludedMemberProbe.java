@@ -180,8 +180,8 @@ record ExcludedMemberProbe(
     }
 
     /**
-     * Whether it belongs to the cluster that is restored, or to one that was split from it. An
-     * inventory may have several clusters, and an old member's address may have been reassigned.
+     * Whether the member belongs to the cluster being restored, or to a cluster that was split from it. An inventory
+     * may have several clusters, and an old member's address may have been reassigned.
      */
     boolean isRelatedTo(List<MemberToRestore> hosts) {
         Optional<String> cluster = status.map(own -> MemberStatus.hex(own.cluster()));

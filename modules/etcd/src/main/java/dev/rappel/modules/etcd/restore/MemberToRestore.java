@@ -25,7 +25,10 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     private static final long KIB = 1024;
     private static final MinorVersion FIRST_WITH_STORAGE_VERSION = new MinorVersion(3, 6);
 
-    /** The uploaded snapshot and the data restored from it; the current data is only renamed. */
+    /**
+     * The number of copies that need disk space: the uploaded snapshot and the data restored from it. The current
+     * data is only renamed.
+     */
     private static final int COPIES = 2;
 
     MemberToRestore {
@@ -74,7 +77,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         return member.property("dependents").lines().toList();
     }
 
-    /** The directory of its write-ahead log; empty where that is in the data directory. */
+    /** Returns the WAL directory; empty if the WAL is inside the data directory. */
     String walDir() {
         return walDir(member);
     }
@@ -145,7 +148,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         return new MemberToRestore(host, member, updated, data);
     }
 
-    /** The revision bump with which its live or staged data of this token was created. */
+    /** Returns the revision bump that was applied to the member's live or staged data with this restore token. */
     Optional<Long> bumpOf(RestoreToken token) {
         return Stream.of("live", "ready")
                 .filter(kind -> token.text().equals(state.get(kind)))
@@ -155,7 +158,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                 .map(bump -> !bump.isEmpty() ? Long.parseLong(bump) : canBumpRevision() ? RevisionBump.STEP : 0);
     }
 
-    /** Whether a restore has replaced this member's data and has yet to replace the other's. */
+    /** Whether a restore has replaced this member's data but not yet that of {@code other}. */
     boolean awaits(MemberToRestore other) {
         if (state.containsKey("replacing")
                 && token("ready")

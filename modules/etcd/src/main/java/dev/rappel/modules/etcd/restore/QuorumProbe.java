@@ -15,19 +15,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a linearizable read through one member shows about the quorum. A restore discards data, so
- * only an outcome that is listed in {@link #classify} counts as evidence that the member does not
- * serve.
+ * The result of checking the quorum with a linearizable read through one member. A restore discards data, so only the
+ * outcomes listed in {@link #classify} count as evidence that the member is not serving.
  *
- * @param detail the error of the read, for people; empty if it succeeded
+ * @param detail the human-readable error of the read; empty if it succeeded
  */
 record QuorumProbe(String host, Finding finding, String detail) {
     enum Finding {
-        /** It serves clients, whether or not it lets us read. */
+        /** The member is serving clients, even if it rejects this read. */
         SERVES,
-        /** It is not running, reports that it has no quorum, or leaves the read unanswered. */
+        /** The member is not running, reports that it has no quorum, or does not respond to the read. */
         LOST,
-        /** A learner rejects linearizable reads even in a healthy cluster, so the voters decide. */
+        /**
+         * The member is a learner. Learners reject linearizable reads even in a healthy cluster, so only the voters'
+         * results count.
+         */
         LEARNER,
         /** The member could not be queried, or its error is not recognized: it may be serving. */
         UNKNOWN,
@@ -37,23 +39,24 @@ record QuorumProbe(String host, Finding finding, String detail) {
     static final String OVERRIDE_HELP = "to replace its data anyway: -e etcd_restore_while_serving=true";
 
     /**
-     * Long enough not to mistake a slow cluster for a lost one. Without a quorum, etcd itself times
-     * out after 5 s plus two election timeouts (server/config/config.go, ReqTimeout).
+     * The read timeout, which is long enough not to mistake a slow cluster for one without a quorum. Without a
+     * quorum, etcd itself times out after 5 s plus two election timeouts (server/config/config.go, ReqTimeout).
      */
     static final Duration FULL_TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * For the recheck just before a member is stopped, after all were probed with the full timeout.
+     * The shorter timeout for the second probe, right before a member is stopped. All members have been probed with
+     * the full timeout by then.
      */
     static final Duration RECHECK_TIMEOUT = Duration.ofSeconds(3);
 
-    /** A member in a crash loop shows these for a moment, between two starts. */
+    /** The errors that a member in a crash loop causes briefly between two starts. */
     private static final Set<MemberReason> TRANSIENT =
             Set.of(MemberReason.CONNECTION_REFUSED, MemberReason.CONNECTION_CLOSED, MemberReason.PROCESS_NOT_FOUND);
 
     private static final int MAX_ATTEMPTS = 3;
 
-    /** No shorter than the time for which the options of a running member are cached. */
+    /** The delay between attempts. It must be at least as long as the options of a running member are cached. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**

@@ -91,7 +91,10 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         });
     }
 
-    /** Staging takes time, in which members that the preflight found down may have come back. */
+    /**
+     * Checks again for serving members outside the new cluster. Members that were down during the preflight may have
+     * restarted while the data was being staged.
+     */
     private static List<ClusterProblem> splits(HostAccess host, MemberToRestore member, RestoreArguments args)
             throws Failure, InterruptedException {
         if (args.stage() || member.isRestored(args.token())) {
@@ -217,7 +220,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         return call.args().stage()
                 ? new Undo.Steps(List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingDirectory())))
                 : new Undo.Impossible(
-                        "all members must return to the old data together; it is kept in " + member.dataDir());
+                        "all members must be rolled back together; the old data is kept in " + member.dataDir());
     }
 
     @Override

@@ -101,7 +101,7 @@ final class RestoreNotices {
         } else if (cluster.currentRevision().isEmpty()) {
             add(
                     "revisions",
-                    "no member's data shows the last revision, so they continue at the Unix time in microseconds;"
+                    "no member's data shows the last revision, so revisions continue at the Unix time in microseconds;"
                             + " watchers start over");
         } else {
             add(

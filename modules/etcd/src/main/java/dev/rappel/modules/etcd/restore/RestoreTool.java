@@ -14,7 +14,7 @@ final class RestoreTool {
 
     private RestoreTool() {}
 
-    /** The path of an installed, kept or staged tool of the same minor version as etcd. */
+    /** Returns the path of an installed, backed-up or staged restore tool of the same minor version as etcd. */
     static Optional<String> find(DiscoveredMember member) {
         return member.installed()
                 .map(MinorVersion::of)

@@ -55,7 +55,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
     }
 
     /**
-     * Continues the restore with this token, however far it got, if it is of the same snapshot and
+     * Returns a copy that resumes the restore with this token, provided that the token is for the same snapshot and
      * members.
      */
     RestoredCluster resuming(RestoreToken earlier) {
@@ -64,7 +64,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
                 : this;
     }
 
-    /** The reasons why an interrupted restore cannot be continued without losing writes. */
+    /** Returns the problems that prevent resuming an interrupted restore without losing writes. */
     List<ClusterProblem> resumeProblems() {
         boolean started = members.stream().anyMatch(m -> m.isRestored(token.text()) && m.wasStarted());
         List<ClusterProblem> found = new ArrayList<>();
@@ -90,8 +90,8 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
     }
 
     /**
-     * The revision bump. All hosts need the same data, so it is that of the data that exists
-     * already, and 0 unless all hosts can bump.
+     * Returns the revision bump, which must be the same on all hosts. If some host already has restored data, its
+     * bump is reused. Otherwise the bump is 0 unless all hosts support bumping.
      */
     long bumpRevision() {
         return members.stream()
@@ -119,9 +119,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
         return members.stream().allMatch(m -> m.isRestored(token.text()) && m.isRunning());
     }
 
-    /**
-     * Whether an earlier run restored the cluster and it already serves with some of its members.
-     */
+    /** Whether an earlier run restored the cluster, which is serving but still lacks some members. */
     boolean lacksMembers() {
         return serves && members.stream().anyMatch(m -> m.isRestored(token.text()));
     }

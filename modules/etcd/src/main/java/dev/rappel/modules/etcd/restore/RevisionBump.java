@@ -13,10 +13,11 @@ final class RevisionBump {
     private RevisionBump() {}
 
     /**
-     * Returns a multiple of {@link #STEP} that ends at least half a step above the highest known
-     * revision; the rounding keeps it constant while a cluster takes writes. If no member's data is
-     * left, an earlier restore may have raised the revision by any amount, so the cluster continues
-     * at the Unix time in microseconds, which no counter of writes overtakes.
+     * Returns a multiple of {@link #STEP} that raises the revision at least half a step above the highest known
+     * revision. The rounding keeps the result stable while the cluster accepts writes.
+     *
+     * <p>If no member has data left, an earlier restore may have raised the revision by any amount. The revision then
+     * continues at the Unix time in microseconds, which grows faster than any revision counter.
      *
      * @param current the highest revision of the members; empty if none is known
      */

@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.restore;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ModuleCall;
 
-/** Gets the file that a task's {@code snapshot} argument names. */
+/** Resolves a task's {@code snapshot} argument to a file. */
 final class SnapshotArgument {
     private SnapshotArgument() {}
 

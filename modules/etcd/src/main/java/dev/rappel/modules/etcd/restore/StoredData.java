@@ -26,18 +26,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a member's data directory says about its cluster, whether or not etcd runs.
+ * The cluster information in a member's data directory, which can be read whether or not etcd is running.
  *
- * @param cluster the id in its write-ahead log; empty without one
- * @param member its own id, likewise
- * @param ancestors the ids of the clusters that restores replaced here, or took their snapshot from
+ * @param cluster the cluster ID in the WAL; empty if there is no WAL
+ * @param member the member ID in the WAL; empty if there is no WAL
+ * @param ancestors the IDs of the clusters that earlier restores on this host replaced or took their snapshot from
  * @param backend empty if the database is missing or damaged
  */
 record StoredData(
         Optional<String> cluster, Optional<Long> member, Set<String> ancestors, Optional<BackendSummary> backend) {
     static final StoredData NONE = new StoredData(Optional.empty(), Optional.empty(), Set.of(), Optional.empty());
 
-    /** A running member may reuse a page between two of our reads. */
+    /** Reading is retried, because a running member may reuse a database page between two reads. */
     private static final int MAX_ATTEMPTS = 3;
 
     private static final int BLOCK = 512;
@@ -86,8 +86,8 @@ record StoredData(
     }
 
     /**
-     * Each WAL segment begins with a CRC record and a metadata record. A frame is a little-endian
-     * length, whose top byte holds the padding, and a {@code walpb.Record} (server/storage/wal).
+     * Reads a field of a WAL segment's metadata record, which follows the initial CRC record. Each frame consists of
+     * a little-endian length, whose top byte holds the padding, and a {@code walpb.Record} (server/storage/wal).
      *
      * @param head the first bytes of a segment, in Base64
      */

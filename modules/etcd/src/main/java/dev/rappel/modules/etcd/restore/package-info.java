@@ -1,7 +1,7 @@
 /**
- * Restores a snapshot as a new cluster, on the hosts of one that has lost its quorum.
+ * Restores a snapshot as a new cluster on the hosts of a cluster that has lost its quorum.
  *
- * <p>Discovering and reaching members is left to the {@code host} and {@code cluster} packages.
+ * <p>The {@code host} and {@code cluster} packages discover the members and connect to them.
  */
 @NullMarked
 package dev.rappel.modules.etcd.restore;

@@ -44,7 +44,7 @@ final class BinaryReplacement implements VersionReplacement {
         return new BinaryState(member, BinaryModule.plain(version), wanted, false);
     }
 
-    /** Whether the downgrade replaced this binary. A rollback leaves the others alone. */
+    /** Whether the downgrade replaced this binary. A rollback restores only such binaries. */
     private static boolean wasChanged(DiscoveredMember member, String name) {
         Program installed = member.programs().get(name);
         return name.equals("etcd") || (installed != null && !installed.kept().isEmpty());
@@ -166,8 +166,8 @@ final class BinaryReplacement implements VersionReplacement {
     }
 
     /**
-     * Returns the version link as it will be; empty if there is none, or if the binary is replaced
-     * by another build of the same version.
+     * Returns the symlink that selects the binary's version, as it will be after the installation; empty if there is
+     * no such link, or if the binary is replaced by another build of the same version.
      */
     private static Optional<VersionLink> turned(Program old, String version) {
         return old.link()

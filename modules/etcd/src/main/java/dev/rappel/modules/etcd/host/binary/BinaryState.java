@@ -60,8 +60,8 @@ public record BinaryState(DiscoveredMember member, String version, Map<String, S
     }
 
     /**
-     * Returns the names of the binaries to replace, in order. Those behind a version link come
-     * last, because switching it changes what every path through it refers to.
+     * Returns the names of the binaries to replace, in order. Binaries reached through a version symlink come last,
+     * because switching the link affects every path that contains it.
      */
     List<String> outdated() {
         return LocalRelease.NAMES.stream()
@@ -70,7 +70,7 @@ public record BinaryState(DiscoveredMember member, String version, Map<String, S
                 .toList();
     }
 
-    /** Whether no binary that is replaced after this one is reached through its version link. */
+    /** Whether this is the last binary to be replaced among those that share its version symlink. */
     boolean isLastBehindLink(String name) {
         List<String> names = outdated();
         return names.stream().skip(names.indexOf(name) + 1L).map(this::linkPath).noneMatch(linkPath(name)::equals);

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Installs etcdutl beside etcd on a host that has none, as after etcd 3.4 or Debian's packages.
- * From 3.6 on, no other tool restores a snapshot.
+ * Installs etcdutl next to etcd on a host that lacks it, such as one set up with etcd 3.4 or Debian's packages. From
+ * 3.6 on, no other tool can restore a snapshot.
  *
- * @param path where it is installed
- * @param etcd the path of etcd, whose owner and mode it gets
+ * @param path the path at which etcdutl is installed
+ * @param etcd the path of the etcd binary, whose owner and mode are copied
  */
 record MissingEtcdutl(String path, String etcd, String version, String sha256) {
     static final String NAME = "etcdutl";
@@ -26,8 +26,8 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
-     * Returns empty during and after a downgrade, whose rollback would leave an older etcdutl
-     * behind.
+     * Returns the installation that the host needs, if any. Returns empty during and after a downgrade, because
+     * rolling the downgrade back would leave an older etcdutl behind.
      */
     static Optional<MissingEtcdutl> of(BinaryState state, BinaryArguments args) {
         DiscoveredMember member = state.member();

@@ -14,8 +14,8 @@ public final class RollbackVersion {
     private RollbackVersion() {}
 
     /**
-     * Returns the newest installed or backed-up version of that minor; or the release's, if there
-     * is none or the release supersedes it. Empty if unknown.
+     * Returns the newest installed or backed-up version of the given minor version. Returns the release's version
+     * instead if the host has none or the release supersedes it, and empty if the version is unknown.
      *
      * @param release the version of the given release archive
      */
@@ -27,8 +27,8 @@ public final class RollbackVersion {
     }
 
     /**
-     * Whether to use the release although the host has a binary of that minor version: that binary
-     * may crash on WAL entries written by 3.5, and the release does not.
+     * Whether the release should be used although the host has a binary of that minor version. This is the case if
+     * the host's binary may crash on WAL entries written by 3.5 and the release does not.
      */
     static boolean isSuperseded(DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
         boolean runs = member.process()

@@ -26,8 +26,8 @@ public final class BinaryVersionCache {
     private static final Duration TTL = Duration.ofDays(1);
 
     /**
-     * The whole cache is sent with every discovery. A seven-member cluster needs about this many
-     * entries.
+     * The size limit, needed because the whole cache is sent with every discovery script. A seven-member cluster
+     * needs about this many entries.
      */
     private static final int MAX_ENTRIES = 100;
 

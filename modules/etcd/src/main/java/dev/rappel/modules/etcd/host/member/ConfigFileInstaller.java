@@ -33,8 +33,8 @@ public final class ConfigFileInstaller {
     private ConfigFileInstaller() {}
 
     /**
-     * Describes the rewrites of one file. Rewrites that belong to no changed file are listed under
-     * the last one.
+     * Describes the option rewrites in one file. Rewrites that belong to no changed file are listed under the last
+     * changed file.
      */
     private static String describeRewrites(ConfigTranslation translation, FileChange file) {
         Set<String> paths = translation.files().stream().map(FileChange::path).collect(Collectors.toSet());

@@ -65,7 +65,7 @@ public record DiscoveredMember(
     /** Synthetic property: the units that stop with this one, as printed by {@code dependents}. */
     public static final String DEPENDENTS = "dependents";
 
-    /** Synthetic property: etcd outside the unit, as printed by {@code etcd_elsewhere}. */
+    /** Synthetic property: the etcd instances that run outside the unit, as printed by {@code etcd_elsewhere}. */
     static final String ELSEWHERE = "elsewhere";
 
     /** Synthetic property: where to install etcdutl, if the host has none. */
@@ -326,8 +326,8 @@ public record DiscoveredMember(
     }
 
     /**
-     * Returns the process's environment variables that still apply. If a file has changed since the
-     * start, variables that are or were set in a file are dropped as stale.
+     * Returns the process's environment variables that still apply. If a configuration file has changed since the
+     * process started, variables that come or came from a file are omitted because they may be stale.
      */
     private List<String> variables(RunningMember running) {
         if (!isOlderThanFiles()) {

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Detects option combinations that etcd rejects at startup. Running it with {@code --version} only
- * validates each option separately.
+ * Detects option combinations that etcd rejects at startup. Running etcd with {@code --version} only validates each
+ * option separately.
  *
- * <p>The rules come from {@code Config.Validate} in etcd's embed/config.go and from
- * pkg/flags/flag.go, which agree from 3.4 to 3.7, and from Go's http2 for the cipher suites.
+ * <p>The rules come from {@code Config.Validate} in etcd's embed/config.go and from pkg/flags/flag.go, which are the
+ * same from 3.4 to 3.7, and from Go's http2 for the cipher suites.
  */
 public final class OptionConflicts {
     /** The cipher suite names of Go's crypto/tls, plus etcd's two short aliases. */
@@ -251,7 +251,9 @@ public final class OptionConflicts {
         return given(name).filter(s -> ProcessOptionsReader.isOn(s.value())).isPresent();
     }
 
-    /** Returns empty if the value is not a plain number. etcd itself rejects invalid ones. */
+    /**
+     * Returns the numeric value of an option; empty if it is not a plain number. etcd itself rejects invalid numbers.
+     */
     private Optional<Long> number(String name, long defaultValue) {
         return isSet(name)
                 ? given(name)

@@ -29,7 +29,7 @@ public record PlannedMemberStart(
         return act.effects(PlannedMemberStart.class).findFirst().orElseThrow();
     }
 
-    /** The script's parameters are timeouts and versions that a plan does not predict. */
+    /** Omits the script's parameters, which are timeouts and versions that a plan does not predict. */
     @Override
     public Map<String, String> details() {
         return Map.of("action", "start");

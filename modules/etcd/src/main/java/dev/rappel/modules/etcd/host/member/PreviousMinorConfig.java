@@ -23,9 +23,9 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
     }
 
     /**
-     * Returns empty if the configuration was never translated from {@code to} to {@code from}, or
-     * has been edited since. Backups from the opposite direction do not apply: one made going from
-     * 3.6 to 3.5 is not used going from 3.7 to 3.6.
+     * Returns the configuration to restore; empty if it was never translated from {@code to} to {@code from}, or has
+     * been edited since. Backups made in the opposite direction are ignored. For example, a backup from a 3.6 to 3.5
+     * downgrade is not used for a 3.7 to 3.6 downgrade.
      *
      * @param from the current minor version
      * @param to the previous minor version

@@ -30,8 +30,8 @@ public final class RestartBlockers {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The minimum free space. 3.7.1 starts with half of this, and fails with "no space left on
-     * device" with none.
+     * The minimum free disk space. etcd 3.7.1 starts with half this amount, but fails with "no space left on device"
+     * on a full disk.
      */
     private static final long MIN_FREE_BYTES = 1 << 20;
 
@@ -137,7 +137,7 @@ public final class RestartBlockers {
                         next.get().written() + " is installed, which crashes on WAL entries written by 3.5 members",
                         "install 3.7.4 or later; or run "
                                 + MinorVersion.of(next.get()).rollbackPlaybook()
-                                + ", which gets past those entries and restarts the members"))
+                                + ", which works around those entries and restarts the members"))
                 : Optional.empty();
     }
 

@@ -45,9 +45,7 @@ public final class RollbackCompatibilityCheck {
         return MinorVersion.of(previous).equals(OLDEST) && previous.patch() < FIRST_DOWNGRADE_PATCH;
     }
 
-    /**
-     * Returns why the binary that ran before this start must not run again, if there is a reason.
-     */
+    /** Returns a denial if the previously running binary must not be started again. */
     public static Optional<GuardVerdict> refusal(
             HostAccess host, MemberAccessByHost connections, PlannedMemberStart start)
             throws Failure, InterruptedException {

@@ -38,8 +38,8 @@ public final class StaticPod implements Supervisor {
     }
 
     /**
-     * Whether the host's API server is running; empty if it has none. A kubeadm API server uses
-     * only the local member, and fails while that is down.
+     * Whether the host's Kubernetes API server is running; empty if the host has none. A kubeadm API server uses only
+     * the local etcd member, and fails while that member is down.
      */
     static Optional<Boolean> hasApiServer(DiscoveredMember member) {
         return Optional.of(member.property("ApiServer"))
@@ -66,7 +66,10 @@ public final class StaticPod implements Supervisor {
         return Optional.empty();
     }
 
-    /** Needs no stop step: the kubelet stops the pod when the previous manifest is restored. */
+    /**
+     * Returns the rollback steps. No stop step is needed, because the kubelet stops the pod when the previous
+     * manifest is restored.
+     */
     @Override
     public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
         return new Undo.Steps(List.of(), List.of(start(member, timeouts)));

@@ -26,8 +26,8 @@ public final class V2KeysCheck {
     private static final String IN_SNAPSHOT = "grep -qE '\"Path\":\"/(1|2/[a-z]+)/' -- \"$1\" && echo yes; exit 0";
 
     /**
-     * Also matches quorum reads, which crash 3.6 too. With enable-v2 every health check is one
-     * (v3.5.36: server/etcdserver/api/etcdhttp/health.go, checkV2API).
+     * The pattern for v2 requests in the WAL. It includes quorum reads, which also crash 3.6. With enable-v2, every
+     * health check is a quorum read (v3.5.36: server/etcdserver/api/etcdhttp/health.go, checkV2API).
      */
     private static final String IN_LOG = "PUT\\032./[12]/|(QGET|POST|DELETE)\\032";
 
@@ -57,8 +57,8 @@ public final class V2KeysCheck {
     }
 
     /**
-     * An unreadable WAL or a timeout does not block the upgrade: few clusters have v2 keys, and a
-     * member that fails to start is rolled back.
+     * Whether the WAL contains v2 requests. An unreadable WAL or a timeout does not block the upgrade, because few
+     * clusters have v2 keys and a member that fails to start is rolled back.
      */
     private static boolean isInLog(HostAccess host, DiscoveredMember member) throws InterruptedException {
         try {

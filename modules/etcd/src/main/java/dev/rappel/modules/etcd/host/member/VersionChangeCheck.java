@@ -58,8 +58,8 @@ public final class VersionChangeCheck {
     }
 
     /**
-     * Returns the options that a step after the first one would refuse, by translating the
-     * configuration from minor to minor. It stops where the configuration cannot be predicted.
+     * Returns the option problems that would block a later step of the version change. Translates the configuration
+     * one minor version at a time, and stops when the result can no longer be predicted.
      */
     public static List<HostProblem> ofLaterSteps(DiscoveredMember member, MinorVersion first, MinorVersion target) {
         DiscoveredMember predicted = member;
@@ -127,8 +127,8 @@ public final class VersionChangeCheck {
     }
 
     /**
-     * Reports that the member backs the last running API server. Empty if another one is running,
-     * or if no other host has one.
+     * Returns a problem if the only running Kubernetes API server depends on this member. Returns empty if another
+     * API server is running, or if no other host has one.
      */
     public static Optional<HostProblem> lastApiServer(DiscoveredMember member, List<DiscoveredMember> others) {
         boolean runs = StaticPod.hasApiServer(member).orElse(false);

@@ -75,7 +75,10 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> discovery.answer(unit, reply));
     }
 
-    /** The options of a running member are partly read from its process. */
+    /**
+     * Treats the member as stopped if an earlier task stops it. This matters because the options of a running member
+     * are partly read from its process.
+     */
     @Override
     public DiscoveredMember predict(
             DiscoveredMember observed, ModuleCall<ConfigTranslationArguments> call, List<Act> earlier) {

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that a member keeps listening at its peer URL. Peers call the URL in the member list,
- * which no option changes once the member has joined.
+ * Checks that a member keeps listening on its peer URL. Peers connect to the URL in the member list, which
+ * configuration options cannot change once the member has joined.
  */
 public final class PeerUrlCheck {
     static final String OPTION = "listen-peer-urls";
@@ -66,7 +66,8 @@ public final class PeerUrlCheck {
     }
 
     /**
-     * Skips a member that did not listen on its peer URL before either, such as one behind a proxy.
+     * Returns a problem if the member would stop listening on its peer URL. Skips a member that was not listening on
+     * that URL in the first place, such as one behind a proxy.
      */
     static Optional<HostProblem> problem(ListedMember member, String before, String after) {
         if (!RestartBlockers.isLiteral(after) || !serves(before, member) || serves(after, member)) {

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** Detects that a starting member's unit keeps crashing, or that systemd has given up on it. */
 public final class CrashLoopWatch {
-    /** A start or two may fail while the network comes up. */
+    /** The number of crashes that counts as a crash loop. One or two starts may fail while the network comes up. */
     private static final int MAX_CRASHES = 3;
 
     private static final String SCRIPT = ScriptFactory.text(CrashLoopWatch.class, "crashed.sh");

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that a member finds its data and WAL again after a reboot. On a missing mount etcd starts
- * empty, and a single member then serves as a new cluster.
+ * Checks that a member's data and WAL will still be available after a reboot. If a mount is missing, etcd starts
+ * without data, and a single member then forms a new cluster.
  */
 public final class DataMountCheck {
     private static final String SCRIPT = ScriptFactory.text(DataMountCheck.class, "mounts.sh");

@@ -11,7 +11,10 @@ import dev.rappel.modules.host.RebootArguments;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Arguments of {@code etcd.reboot}: those of {@code reboot}, and those for the member's guard. */
+/**
+ * Arguments of {@code etcd.reboot}, which combine the arguments of {@code reboot} with the settings of the quorum
+ * guard.
+ */
 public record MemberRebootArguments(
         @FlattenedRecord RebootArguments reboot,
 

@@ -142,7 +142,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         return MemberAccessByHost.of(call, MemberRestartArguments::access);
     }
 
-    /** Applies earlier acts to the files that the process was started with. */
+    /** Predicts whether the member needs a restart once earlier tasks have changed its binary or configuration. */
     @Override
     public RestartNeed predict(RestartNeed observed, ModuleCall<MemberRestartArguments> call, List<Act> earlier) {
         DiscoveredMember member = observed.member();
@@ -429,7 +429,10 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         return state.isFresh() ? "" : state.blocker().map(HostProblem::toString).orElse("");
     }
 
-    /** After a lost connection the host may have rebooted, and the member may still be starting. */
+    /**
+     * Returns how long to wait for the member after a lost connection. The host may have rebooted, and the member may
+     * still be starting.
+     */
     @Override
     public Duration settlingTime(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         DiscoveredMember member = state.member();

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restarts a member at the same time as all others. Bypasses the guard: the caller must justify the
- * outage.
+ * Restarts a member at the same time as all other members. This bypasses the quorum guard, so the caller must ensure
+ * that an outage is acceptable.
  */
 public final class OutageRestart {
     private OutageRestart() {}
@@ -43,7 +43,7 @@ public final class OutageRestart {
                         new PlannedUnitState(member.unit(), true)));
     }
 
-    /** Performs {@link #act}; a failure carries the member's log. */
+    /** Performs {@link #act}. If it fails, the error includes the member's log. */
     public static void run(HostAccess host, Act act) throws Failure, InterruptedException {
         for (Step step : act.steps()) {
             if (step instanceof Step.Run(Script script)) {

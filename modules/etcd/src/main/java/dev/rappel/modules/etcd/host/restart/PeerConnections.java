@@ -25,18 +25,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Verifies that new peer connections can be opened from and to one member.
+ * Verifies that new peer connections can be opened to and from one member.
  *
- * <p>Health checks do not show this: established connections outlive a bad certificate, and raft
- * works as long as one of two members can call the other. Each direction is therefore probed from
- * the caller's host with the caller's certificate. If no peer has a host in the play, the member's
- * own host stands in for them. Only connections with peers that are healthy count.
+ * <p>Health checks cannot detect such failures, because established connections survive a bad certificate, and raft
+ * works as long as either of two members can connect to the other. Each direction is therefore probed from the
+ * connecting member's host, with that member's certificate. If no peer's host is in the play, the probes run from the
+ * member's own host instead. Only connections with healthy peers are checked.
  */
 public final class PeerConnections {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final long MAX_FILE_BYTES = 1 << 20;
 
-    /** One direction between two members, by their ids. */
+    /** A directed connection between two members, identified by their IDs. */
     record Link(long from, long to) {}
 
     /**
@@ -55,7 +55,7 @@ public final class PeerConnections {
     private final ClusterState state;
     private final List<Link> links;
 
-    /** Whether a probe failed when the links were selected. */
+    /** Whether any probe failed while the connections to verify were being selected. */
     private final boolean sawFailure;
 
     private PeerConnections(MemberAccessByHost connections, ClusterState state, List<Link> links, boolean sawFailure) {
@@ -106,9 +106,8 @@ public final class PeerConnections {
     }
 
     /**
-     * Like {@link #working}, but includes connections that fail only because the member's
-     * certificate was replaced after it started. The established ones still work, and a restart
-     * would close them.
+     * Like {@link #working}, but includes connections that fail only because the member's certificate was replaced
+     * after it started. The established connections still work, but a restart would close them.
      */
     public static PeerConnections beforeRestart(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
@@ -132,7 +131,7 @@ public final class PeerConnections {
                 !broken(outcomes).isEmpty());
     }
 
-    /** The {@linkplain PeerIsolation isolated} voters of a cluster, one problem each. */
+    /** Returns one problem for each {@linkplain PeerIsolation isolated} voter of the cluster. */
     public static List<ClusterProblem> isolatedVoters(
             HostAccess host, MemberAccessByHost connections, ClusterState state) throws Failure, InterruptedException {
         List<HostAccess> voters = state.voters(host.partitionHosts());
@@ -144,8 +143,8 @@ public final class PeerConnections {
     }
 
     /**
-     * The isolated voters among the peers of the host's member. Empty if that member is isolated
-     * itself: its restart may be the repair, and two isolated members must not block each other.
+     * Returns the isolated voters among the peers of the host's member. Returns none if that member is itself
+     * isolated, because restarting it may fix the problem and two isolated members must not block each other.
      */
     public List<ClusterProblem> isolatedPeers(HostAccess host) throws Failure, InterruptedException {
         Map<Long, ClusterProblem> isolated = isolated(host);
@@ -157,8 +156,8 @@ public final class PeerConnections {
     }
 
     /**
-     * An isolated member has a broken link to every peer, so no more probes are needed if none
-     * failed.
+     * Returns the isolated members by ID. Skips further probes if none has failed so far, because an isolated member
+     * has a broken connection with every peer.
      */
     private Map<Long, ClusterProblem> isolated(HostAccess host) throws Failure, InterruptedException {
         if (!sawFailure) {
@@ -227,7 +226,7 @@ public final class PeerConnections {
         }
     }
 
-    /** Drops the connections whose peer has failed, or whose URL was updated, since they worked. */
+    /** Drops the connections whose peer has become unhealthy or changed its URL since they were last seen working. */
     private List<Outcome> withHealthyPeers(HostAccess host, ClusterState now, List<Outcome> broken) {
         long self = state.on(host.name()).orElseThrow().status().id();
         return broken.stream()
@@ -239,7 +238,7 @@ public final class PeerConnections {
                 .toList();
     }
 
-    /** Links that cannot be probed are left out. */
+    /** Probes the given connections, omitting those that cannot be probed. */
     private List<Outcome> probe(HostAccess host, List<Link> wanted) throws Failure, InterruptedException {
         List<Long> callers = wanted.stream().map(Link::from).distinct().toList();
         return Parallel.all(callers, id -> {

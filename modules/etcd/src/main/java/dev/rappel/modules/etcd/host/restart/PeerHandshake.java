@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * Performs a TLS handshake with a peer as this member would after a restart: from its host, with
- * the certificates now on disk. Files cannot predict the result, because the peer uses the CAs that
- * it loaded at startup.
+ * Performs a TLS handshake with a peer as this member would after a restart, that is, from its host and with the
+ * certificates now on disk. The result cannot be predicted from the files, because the peer uses the CAs that it
+ * loaded at startup.
  *
  * @param chain this member's certificate chain
  * @param key the private key of the first certificate
@@ -43,7 +43,7 @@ public record PeerHandshake(List<X509Certificate> chain, PrivateKey key, List<X5
 
     /** Why a certificate is rejected. */
     public enum Cause {
-        /** The other member reports this one's certificate or CA as expired. */
+        /** The peer reports that this member's certificate or CA has expired. */
         EXPIRED,
         /** Any other TLS error about a certificate. */
         CERTIFICATE,

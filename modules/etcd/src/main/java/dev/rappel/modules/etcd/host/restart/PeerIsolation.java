@@ -8,16 +8,16 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a member is isolated: no peer can open a connection to it, or it can open one to
- * no peer. A restart that was never verified, as after a killed run, may leave it so. Pure.
+ * Decides whether a member is isolated, meaning that no peer can connect to it or that it cannot connect to any peer.
+ * An unverified restart, such as in a run that was killed, can leave a member in this state. Has no side effects.
  *
- * <p>A probe can fail where etcd succeeds, for example on a cipher suite that Java lacks. A failure
- * therefore counts only if the peer at its other end has a working link with a third member.
+ * <p>A probe can fail where etcd succeeds, for example on a cipher suite that Java lacks. A failed probe therefore
+ * counts only if the peer involved has a working connection with a third member.
  */
 final class PeerIsolation {
     private PeerIsolation() {}
 
-    /** The failed probes that show the member to be isolated; empty if it is not. */
+    /** Returns the failed probes that show that the member is isolated; empty if it is not isolated. */
     static List<Outcome> evidence(long member, List<Outcome> outcomes) {
         List<Outcome> incoming = evidence(member, outcomes, Link::to, Link::from);
         return incoming.isEmpty() ? evidence(member, outcomes, Link::from, Link::to) : incoming;

@@ -19,8 +19,8 @@ final class PeerProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * etcd checks the caller's address and the CRL after the handshake, and sends no alert
-     * (client/pkg/transport/listener_tls.go).
+     * The result for a connection that is closed after the handshake. etcd checks the client's address and the CRL at
+     * that point, and sends no TLS alert (client/pkg/transport/listener_tls.go).
      */
     private static final PeerHandshake.Refusal CLOSED = new PeerHandshake.Refusal(
             PeerHandshake.Refused.THIS_ONE,
@@ -84,7 +84,10 @@ final class PeerProbe {
         return result;
     }
 
-    /** With TLS 1.3, an alert about the client's certificate arrives in place of the response. */
+    /**
+     * Sends the request and reads the response. With TLS 1.3, an alert about the client's certificate arrives in
+     * place of the response.
+     */
     private static Result request(ByteChannel channel, Endpoint.Url url, Result ifClosed) {
         String host = url.host().contains(":") ? "[" + url.host() + "]" : url.host();
         String request = "GET /version HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";

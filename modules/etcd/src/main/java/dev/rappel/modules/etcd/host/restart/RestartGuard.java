@@ -72,8 +72,8 @@ public record RestartGuard(
     }
 
     /**
-     * Adds a leadership transfer as the remedy: no earlier task may have done one, or leadership
-     * may have returned.
+     * Adds a leadership transfer to the verdict as its remedy. This is needed if no earlier task transferred
+     * leadership, or if the member has become the leader again.
      */
     private GuardVerdict withLeadershipTransfer(GuardVerdict.Denied denied) {
         return new GuardVerdict.Denied(
@@ -110,8 +110,8 @@ public record RestartGuard(
     }
 
     /**
-     * Denies the restart if an alarm was raised since the run began: the restart would not clear
-     * it, and would be blamed for it. A member that is down may still be started.
+     * Denies the restart if an alarm was raised since the run began, because the restart would not clear the alarm
+     * and would appear to have caused it. A member that is down may still be started.
      */
     private Optional<GuardVerdict> newAlarm(ClusterState state, String host) {
         List<ClusterProblem> found = ClusterHealthCheck.alarms(state, toleratedAlarms.negate());

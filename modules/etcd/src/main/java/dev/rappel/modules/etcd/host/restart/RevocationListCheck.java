@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that etcd can parse a member's CRL files. It starts without reading them, and then refuses
- * every connection that presents a certificate (client/pkg/transport/listener_tls.go, checkCRL).
+ * Checks that etcd can parse a member's CRL files. etcd does not read them at startup, but an unparsable file makes
+ * it refuse every connection that presents a certificate (client/pkg/transport/listener_tls.go, checkCRL).
  */
 public final class RevocationListCheck {
     /** From this version on etcd uses x509.ParseRevocationList, which takes only v2 CRLs in DER. */
@@ -29,7 +29,7 @@ public final class RevocationListCheck {
 
     private RevocationListCheck() {}
 
-    /** The CRL files of a running member that etcd {@code minor} could not use. */
+    /** Returns a problem for each CRL file of a running member that etcd {@code minor} could not use. */
     public static List<HostProblem> findings(HostAccess host, DiscoveredMember member, MinorVersion minor)
             throws Failure, InterruptedException {
         Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks the TLS files that a member loads at startup. A running member can hide broken ones,
+ * Checks the TLS files that a member loads at startup. Broken files can go unnoticed while the member is running,
  * because it keeps its connections and the files that it has already loaded.
  */
 public final class StartupFilesCheck {

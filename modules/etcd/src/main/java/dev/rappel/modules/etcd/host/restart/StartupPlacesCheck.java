@@ -84,7 +84,7 @@ public final class StartupPlacesCheck {
     }
 
     /**
-     * Converts a line of {@code places.sh}. Without its WAL, etcd bootstraps again even if the
+     * Converts an output line of {@code places.sh} to a problem. Without its WAL, etcd bootstraps again even if the
      * database exists (server/etcdserver/bootstrap.go, bootstrapCluster).
      */
     private static HostProblem problem(String[] fields, String walDirectory) {
