@@ -11,14 +11,14 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  * including the one that would unblock them.
  */
 final class CarrierThreadWatchdog {
-    /** Spares short commands the cost of the watchdog. */
+    /** The delay before the watchdog starts polling, so that short commands do not pay for it. */
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /**
-     * Consecutive polls that must find queued virtual threads; a short queue only means the
-     * carriers are busy.
+     * The number of consecutive polls that must find queued virtual threads before carriers are added. A queue that
+     * drains quickly only means that the carriers are busy.
      */
     private static final int STARVED_POLLS = 4;
 

@@ -124,6 +124,8 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     }
 
     /**
+     * Returns the completion candidates for the value of an option or parameter.
+     *
      * @param prefix the part of the value typed so far
      */
     private Stream<String> values(CommandSpec command, ArgSpec argument, String prefix) throws Failure {

@@ -7,8 +7,8 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 
 /**
- * Keeps library logs off the console; {@link DebugLog} enables them for a run's log file.
- * Configured in code because parsing an XML file would take a tenth of a command's run time.
+ * Keeps library logs off the console. {@link DebugLog} enables them for a run's log file. Logging is configured in
+ * code because parsing an XML file would take a tenth of a command's run time.
  */
 public final class LibraryLogSetup extends ContextAwareBase implements Configurator {
     @Override

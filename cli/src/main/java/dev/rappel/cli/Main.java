@@ -115,7 +115,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
     }
 
     /**
-     * Returns the final exit code: success becomes an error if standard output could not be
+     * Returns the final exit code, which is an error if the command succeeded but standard output could not be
      * written.
      */
     private static int finalExitCode(int code, StandardOutput out) {
@@ -135,9 +135,9 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
     }
 
     /**
-     * Creates a parser with only the subcommands that the arguments need: the one they name, none
-     * for {@code --version}, otherwise all. Each subcommand adds about a tenth to a short command's
-     * run time.
+     * Creates a parser with only the subcommands that the arguments need, because each subcommand adds about a tenth
+     * to a short command's run time. Registers only the named subcommand if there is one, no subcommand for {@code
+     * --version}, and all subcommands otherwise.
      */
     private static CommandLine commandLine(SignalHandling signals, String... args) {
         CommandLine commandLine = new CommandLine(new Main(signals));

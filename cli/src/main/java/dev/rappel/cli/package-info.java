@@ -1,5 +1,5 @@
 /**
- * The {@code rappel} command: argument parsing, output and exit codes. The logic belongs to the
+ * Argument parsing, output and exit codes of the {@code rappel} command. The planning and execution logic is in the
  * other modules.
  */
 @NullMarked

@@ -28,6 +28,8 @@ final class InventoryFile {
     private final Optional<Path> next;
 
     /**
+     * Creates the inventory writer for a lab.
+     *
      * @param next the archive of the release to upgrade or downgrade to
      */
     InventoryFile(RunningLab lab, Optional<Path> next) {

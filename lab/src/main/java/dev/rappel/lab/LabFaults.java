@@ -25,7 +25,9 @@ public final class LabFaults {
     }
 
     /**
-     * @throws Failure REFUSED if the kernel or host does not support the fault; nothing is changed
+     * Injects a fault on a host.
+     *
+     * @throws Failure REFUSED if the kernel or host does not support the fault, in which case nothing is changed
      */
     public void inject(String host, LabFault fault) throws Failure, InterruptedException {
         switch (fault) {

@@ -74,8 +74,8 @@ public final class LabLifecycle {
     }
 
     /**
-     * Stops the lab's load clients and removes the lab, even if only partially created. Also stops
-     * Docker if a lab started it and nothing else uses it.
+     * Stops the lab's load clients and removes the lab, even if it was only partially created. Also stops Docker if
+     * it was started for a lab and is no longer in use.
      */
     public Removed down(String name, ProgressListener progress) throws Failure, InterruptedException {
         Optional<DockerCli> docker = docker(name);
@@ -98,8 +98,8 @@ public final class LabLifecycle {
     }
 
     /**
-     * Returns Docker, starting it only if the lab's directory exists, so that a machine without
-     * labs is not modified.
+     * Returns the Docker client. Starts the daemon only if the lab's directory exists, so that a machine without labs
+     * is not modified.
      */
     private Optional<DockerCli> docker(String name) throws Failure, InterruptedException {
         return Files.exists(cache.labs().resolve(name))

@@ -112,7 +112,7 @@ public final class InventoryCommand implements Callable<Integer> {
         return ExitCode.DONE.number();
     }
 
-    /** Selects hosts. An invalid inventory selects none, to avoid follow-on errors. */
+    /** Returns the selected hosts. Returns no hosts if the inventory is invalid, to avoid follow-on errors. */
     private Collection<Host> hosts(Inventory inventory, Optional<HostLimit> hostLimit, DiagnosticCollector problems) {
         if (problems.hasErrors()) {
             return List.of();

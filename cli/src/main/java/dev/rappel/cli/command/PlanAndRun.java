@@ -42,6 +42,8 @@ final class PlanAndRun {
     private List<NextCommand> next = List.of();
 
     /**
+     * Creates an instance for one invocation of a command.
+     *
      * @param spec the calling command
      */
     PlanAndRun(CommandSpec spec, ConnectingCommandOptions work, RunOptions runOptions) {
@@ -81,6 +83,8 @@ final class PlanAndRun {
     }
 
     /**
+     * Plans the playbooks and runs the plan once it is approved.
+     *
      * @param become whether tasks run as root by default, even without {@code --become}
      * @param resumed the run being resumed
      */

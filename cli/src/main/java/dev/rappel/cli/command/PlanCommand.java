@@ -73,8 +73,8 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--detailed-exitcode",
             description =
-                    "Exit with 2 if there are changes or they can only be determined at run time, and with 0 if there"
-                            + " are none.")
+                    "Exit with 2 if there are changes or if changes can only be determined at run time, and with 0 if"
+                            + " there are none.")
     private boolean detailed;
 
     @Override

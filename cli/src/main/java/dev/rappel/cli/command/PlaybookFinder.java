@@ -7,8 +7,8 @@ import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 
 /**
- * Resolves a playbook argument to a file of that name, with or without {@code .yml}, and otherwise
- * to a shipped playbook.
+ * Resolves a playbook argument to a path. Looks for a file of that name, with or without {@code .yml}, and falls back
+ * to the playbooks shipped with Rappel.
  */
 public final class PlaybookFinder implements ITypeConverter<Path> {
     private final ShippedFiles shipped;

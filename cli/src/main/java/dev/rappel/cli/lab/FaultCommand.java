@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code rappel lab fault}. */
+/** {@code rappel lab fault}: injects a fault on a lab host, or undoes it. */
 @Command(
         name = "fault",
         mixinStandardHelpOptions = true,

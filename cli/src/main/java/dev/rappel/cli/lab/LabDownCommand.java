@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code rappel lab down}. */
+/** {@code rappel lab down}: removes a lab. */
 @Command(
         name = "down",
         mixinStandardHelpOptions = true,

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code rappel lab up}. */
+/** {@code rappel lab up}: boots hosts, starts an etcd cluster on them and writes an inventory. */
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,

@@ -62,7 +62,7 @@ final class LoadCommand implements Callable<Integer> {
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Maximum writes per second, and likewise reads (default: unlimited).")
+            description = "Rate limit per second, applied separately to writes and reads (default: unlimited).")
     private @Nullable Integer rate;
 
     @Option(names = "--keep", description = "Keep the written keys in the cluster.")

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Checks that this machine can reach a lab's members. Without this check, every request of a load
- * would fail and the report would not say why.
+ * Checks that this machine can reach a lab's members. Without this check, every request of a load test would fail and
+ * the report would not say why.
  */
 record MemberReachabilityCheck(String lab, LabCluster cluster) {
     private static final int CONNECT_MILLIS = 1_000;
 
     /**
-     * One reachable member is enough, since a load may be measuring the effect of losing the
-     * others.
+     * Fails if no member is reachable. One reachable member is enough, because a load test may be measuring the
+     * effect of losing the others.
      */
     void check() throws Failure, InterruptedException {
         if (cluster.members().stream().anyMatch(MemberReachabilityCheck::isOpen)) {
@@ -28,7 +28,7 @@ record MemberReachabilityCheck(String lab, LabCluster cluster) {
         List<LabMemberStatus> members = cluster.status().members();
         if (members.stream().anyMatch(member -> member.answer().isPresent())) {
             throw Failure.of(Failure.Kind.UNREACHABLE, "this machine cannot reach the members of lab " + lab)
-                    .why("they respond on their own hosts but do not accept connections from here")
+                    .why("the members respond on their own hosts but do not accept connections from here")
                     .help("a lab created with --jump is reachable only through its jump host; create one without it"
                             + " (rappel lab up --name OTHER)");
         }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code rappel lab releases}. */
+/** {@code rappel lab releases}: fetches etcd releases and lists the locally stored ones. */
 @Command(
         name = "releases",
         mixinStandardHelpOptions = true,

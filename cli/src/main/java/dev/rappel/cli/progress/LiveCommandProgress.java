@@ -10,8 +10,8 @@ import org.jline.utils.Display;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows progress on a terminal. Running steps appear in a live area at the bottom, and finished
- * steps scroll above it.
+ * Shows progress on a terminal. Running steps appear in an area at the bottom that is redrawn in place (the live
+ * area), and finished steps scroll above it.
  */
 final class LiveCommandProgress implements ProgressListener, RunningStep.View {
     private final Terminal terminal;

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows progress without a terminal. A step prints a line after one second, another every ten
- * seconds, and one when it ends. Fast steps print nothing.
+ * Shows progress without a terminal. Prints a line when a step has run for one second, another every ten seconds, and
+ * one when the step ends. Prints nothing for faster steps.
  */
 final class PlainCommandProgress implements ProgressListener, RunningStep.View {
     private static final long FIRST_LINE_DELAY = Duration.ofSeconds(1).toNanos();
@@ -22,7 +22,7 @@ final class PlainCommandProgress implements ProgressListener, RunningStep.View {
     private final StepLineFormat lines;
     private final LongSupplier nanoTime;
 
-    /** The running steps, each with the time of its last line, if any. */
+    /** Maps each running step to the time when its last progress line was printed, if any. */
     private final Map<RunningStep, Optional<Long>> running = new LinkedHashMap<>();
 
     PlainCommandProgress(PrintWriter out, StepLineFormat lines, LongSupplier nanoTime) {

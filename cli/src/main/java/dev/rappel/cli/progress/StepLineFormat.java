@@ -4,7 +4,7 @@ import java.nio.charset.Charset;
 import java.util.Locale;
 
 /**
- * Formats a step's line. Meaning never depends on colour, and symbols fall back to ASCII if the
+ * Formats the progress line of a step. The line is readable without colour, and symbols fall back to ASCII if the
  * charset lacks them.
  */
 record StepLineFormat(boolean plainSigns) {

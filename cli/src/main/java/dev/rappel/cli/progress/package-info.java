@@ -1,6 +1,6 @@
 /**
- * Progress output for slow operations: a live area on a terminal, plain lines elsewhere. Both
- * report the same steps.
+ * Progress output for slow operations. On a terminal, progress is redrawn in place; otherwise it is printed as plain
+ * lines. Both forms report the same steps.
  *
  * <p>This package must not depend on what the steps do.
  */

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /** Connection and output options shared by all commands that connect to hosts. */
 public final class ConnectingCommandOptions {
-    /** Throughput peaks at about this many concurrent connections. */
+    /** The default for {@code --forks}. Throughput peaks at about this many concurrent connections. */
     private static final int DEFAULT_FORKS = 40;
 
     @Option(

@@ -34,6 +34,8 @@ final class ConnectionSettingsByHost {
     private ConnectionSettingsByHost() {}
 
     /**
+     * Resolves the connection settings of the hosts that the playbooks use.
+     *
      * @param problems receives errors in the settings of hosts that a play targets
      */
     static ConnectionSettingsByHost of(
@@ -77,10 +79,7 @@ final class ConnectionSettingsByHost {
         }
     }
 
-    /**
-     * Adds a host that may become a delegate at run time, unless its connection settings are
-     * invalid.
-     */
+    /** Adds a host that a task may be delegated to at run time, unless the host's connection settings are invalid. */
     private void addPossibleDelegate(
             Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
         DiagnosticCollector own = new DiagnosticCollector();

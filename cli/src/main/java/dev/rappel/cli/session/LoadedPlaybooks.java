@@ -151,7 +151,8 @@ public record LoadedPlaybooks(
     }
 
     /**
-     * Checks connection settings: targeted hosts with their play's variables, then all other hosts.
+     * Checks the connection settings of all hosts. Hosts that a play targets are checked first, using the variables
+     * of that play.
      */
     private static void checkConnections(
             Inventory inventory,

@@ -56,11 +56,13 @@ public final class PlanCreation implements AutoCloseable {
                 boolean coversAllHosts)
                 implements Result {}
 
-        /** Planning failed, and the reasons have been printed. */
+        /** Indicates that planning failed. The reasons have already been printed. */
         record Failed(ExitCode code) implements Result {}
     }
 
     /**
+     * Creates an instance for planning a new run.
+     *
      * @param become whether tasks run as root by default
      */
     public PlanCreation(CommandOutput output, ConnectingCommandOptions connectionOptions, boolean become) {
@@ -68,6 +70,8 @@ public final class PlanCreation implements AutoCloseable {
     }
 
     /**
+     * Creates an instance whose plan may resume an earlier run.
+     *
      * @param resumed the run that the plan resumes
      */
     public PlanCreation(

@@ -75,7 +75,7 @@ final class PlanInputHashes {
         }
     }
 
-    /** Adds the source file of a span. Text from the command line has none. */
+    /** Adds the file that a source span refers to. Ignores spans from the command line, which have no file. */
     private void add(SourceSpan span) {
         SourceText source = span.source();
         try {

@@ -50,7 +50,9 @@ public final class PlaybookOptions {
         return new TagSelection(splitTags(tags), splitTags(skipTags));
     }
 
-    /** Whether no option other than {@code -e} is set. A saved plan fixes all the others. */
+    /**
+     * Whether no option other than {@code -e} is set. The other options cannot be changed when running a saved plan.
+     */
     boolean onlyExtra() {
         return hosts.inventories().isEmpty() && hosts.limit().isEmpty() && tags.isEmpty() && skipTags.isEmpty();
     }

@@ -44,7 +44,7 @@ public record PlaybookSession(
         hosts = List.copyOf(hosts);
     }
 
-    /** Returns a session without the given hosts that shares this one's connections. */
+    /** Returns a session that excludes the given hosts and shares the connections of this session. */
     PlaybookSession without(Collection<String> excluded) {
         List<Playbook> remaining = loaded.playbooks().stream()
                 .map(b -> new Playbook(
@@ -62,8 +62,8 @@ public record PlaybookSession(
     }
 
     /**
-     * Whether every play that targets any of these hosts ignores unreachable hosts and has other
-     * hosts left.
+     * Whether the command can continue without the given hosts. Every play that targets one of them must ignore
+     * unreachable hosts and have at least one other host.
      */
     boolean canContinueWithout(Collection<String> excluded) {
         List<Play> affected = loaded.playbooks().stream()
@@ -119,6 +119,8 @@ public record PlaybookSession(
     }
 
     /**
+     * Observes the hosts and creates the plan.
+     *
      * @param unreachable the hosts that were skipped as unreachable
      */
     Planned plan(String id, PlanRequest request, List<String> unreachable) throws Failure, InterruptedException {

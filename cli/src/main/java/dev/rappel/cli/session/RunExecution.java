@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Executes a run with its journal, debug log and view. */
+/** Executes a run, writing its journal and debug log and displaying its progress. */
 public final class RunExecution {
     private final CommandOutput output;
     private final boolean verbose;
@@ -106,7 +106,7 @@ public final class RunExecution {
         }
     }
 
-    /** Describes this run as a lock holder, for other runs that find a host locked. */
+    /** Returns the description of this run that other runs display when they find a host locked by it. */
     private static String lockHolder(String run) {
         return System.getProperty("user.name")
                 + " on "

@@ -43,9 +43,7 @@ public record RunHistory(Path directory) {
         return recent;
     }
 
-    /**
-     * Returns the latest run with changes, if it did not finish. Later read-only runs are ignored.
-     */
+    /** Returns the latest run with changes, if that run did not finish. Later read-only runs are ignored. */
     public Optional<Entry> unfinished() throws Failure {
         for (Path folder : newestFirst()) {
             Optional<Entry> found = readEntry(folder);
@@ -57,6 +55,8 @@ public record RunHistory(Path directory) {
     }
 
     /**
+     * Finds a run by name.
+     *
      * @param name the run name or a suffix of it, such as the three-character plan ID
      */
     public Entry named(String name) throws Failure {

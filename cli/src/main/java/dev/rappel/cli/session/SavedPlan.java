@@ -72,8 +72,8 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     /**
-     * Rejects a plan that was read from process substitution: its {@code /dev/fd} path may now
-     * refer to something else.
+     * Rejects a plan whose input came from process substitution, because the {@code /dev/fd} path may now refer to
+     * something else.
      */
     private void rejectPipes() throws Failure {
         Optional<String> pipe = Stream.concat(plan.asked().inventories().stream(), plan.asked().extra().stream())
@@ -100,7 +100,7 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     /**
-     * Returns the path as given if it exists, otherwise the absolute path recorded in the plan. A
+     * Returns the path as given if it exists. Otherwise returns the absolute path recorded in the plan, because a
      * plan may be run from another directory.
      */
     private String resolvePath(String input) {
@@ -118,8 +118,8 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     /**
-     * Returns this installation's copy of a playbook that was shipped with a since-removed
-     * installation.
+     * Finds a shipped playbook in the current installation, for a plan that refers to an installation that has since
+     * been removed.
      */
     private static Optional<String> shipped(Path file) {
         Path directory = file.getParent();
@@ -131,6 +131,8 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     /**
+     * Checks that the saved plan still matches a newly created plan.
+     *
      * @throws Failure of kind STALE if a run would now differ from the saved plan
      */
     public void check(Plan now, KnownSecrets secrets) throws Failure {

@@ -21,7 +21,7 @@ public record ShippedFiles(Optional<Path> home) {
     private static final Pattern COMMENT = Pattern.compile("^[#;] ?(.*)$");
     private static final Pattern CLAUSE_END = Pattern.compile("[.,:;](\\s|$)");
 
-    /** The files of the running installation or checkout. */
+    /** Returns the files of the running installation or checkout. */
     public static ShippedFiles installed() {
         return new ShippedFiles(
                 Optional.ofNullable(System.getProperty("rappel.home")).map(Path::of));

@@ -21,6 +21,8 @@ final class AnswerReader {
     private boolean readerRunning;
 
     /**
+     * Creates a reader for the given input.
+     *
      * @param lineSource reads one line, or returns null at end of input
      */
     AnswerReader(Supplier<@Nullable String> lineSource) {

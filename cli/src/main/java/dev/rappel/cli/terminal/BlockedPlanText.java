@@ -12,9 +12,9 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * Summarises why a plan is blocked. It is printed below the plan because the blocked task has often
- * scrolled off the screen. Only the first blocked task is reported, since its blocker usually
- * affects all later tasks too.
+ * Summarises why a plan is blocked and cannot be run. The summary is printed below the plan because the blocked task
+ * has often scrolled off the screen. Only the first blocked task is reported, since the same cause usually affects
+ * all later tasks.
  */
 public final class BlockedPlanText {
     private final SequencedMap<PlannedOutcome.Blocked, SequencedSet<String>> hosts = new LinkedHashMap<>();

@@ -75,6 +75,8 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
     }
 
     /**
+     * Runs the command and reports any failure.
+     *
      * @param next the commands to suggest if the command fails
      */
     public int reportingFailures(Work work, Supplier<List<NextCommand>> next) throws Failure, InterruptedException {

@@ -16,6 +16,8 @@ final class InterruptibleInput<T> {
     private InterruptibleInput() {}
 
     /**
+     * Reads a value on a daemon thread.
+     *
      * @param reader reads the value, or returns null at end of input
      */
     static <T> InterruptibleInput<T> of(Supplier<@Nullable T> reader) {

@@ -71,7 +71,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     }
 
     /**
-     * Opens a view on standard output, or returns empty if that is not a capable terminal.
+     * Opens a view on standard output, or returns empty if standard output is not a terminal with cursor control.
      *
      * @param backgroundStatus supplies a status line for each background activity, by name
      * @param fallback receives the remaining events if the terminal fails

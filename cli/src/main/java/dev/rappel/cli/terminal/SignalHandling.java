@@ -25,6 +25,8 @@ public final class SignalHandling {
     private volatile Supplier<List<String>> unfinished = List::of;
 
     /**
+     * Creates a handler that interrupts the given command thread.
+     *
      * @param halt exits the process immediately with the given code
      */
     SignalHandling(Thread command, IntConsumer halt) {
@@ -56,11 +58,10 @@ public final class SignalHandling {
     }
 
     /**
-     * Sets the source of unfinished changes, and waits until the handlers are installed so that no
-     * change starts before then.
+     * Registers the supplier of unfinished changes. Blocks until the signal handlers are installed, so that no change
+     * starts without them.
      *
-     * @param unfinished supplies one line per change that was started but neither finished nor
-     *     rolled back
+     * @param unfinished supplies one line per change that was started but neither finished nor rolled back
      */
     public void trackUnfinished(Supplier<List<String>> unfinished) {
         listening.join();
@@ -77,12 +78,12 @@ public final class SignalHandling {
         requestStop();
     }
 
-    /** Stops at a safe point. A closed terminal never causes an immediate exit. */
+    /** Handles SIGHUP by stopping the command at a safe point. A closed terminal never causes an immediate exit. */
     void hangUp() {
         interrupt();
     }
 
-    /** Interrupts only once: a second interrupt could abort the command's cleanup. */
+    /** Interrupts the command at most once, because a second interrupt could abort its cleanup. */
     private void interrupt() {
         if (interrupted.compareAndSet(false, true)) {
             command.interrupt();

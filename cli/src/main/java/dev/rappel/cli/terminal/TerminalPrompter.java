@@ -18,8 +18,10 @@ public final class TerminalPrompter implements Prompter {
     private final ReentrantLock promptLock = new ReentrantLock(true);
 
     /**
-     * @param out the terminal's output. The console's own writer cannot be used: it stays locked
-     *     during a read, even an abandoned one.
+     * Creates a prompter for the console.
+     *
+     * @param out the terminal's output. The console's own writer cannot be used because it stays locked during a
+     *     read, even if the read was abandoned.
      */
     public TerminalPrompter(Console console, PrintWriter out, Optional<LiveRunView> live) {
         this.lines = new AnswerReader(console::readLine);

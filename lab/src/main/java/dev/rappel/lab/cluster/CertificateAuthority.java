@@ -36,10 +36,10 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A cluster's CA, stored in a local directory together with this machine's client certificate.
- * Member certificates come from {@link #issue}.
+ * A cluster's CA, stored in a local directory together with this machine's client certificate. Member certificates
+ * come from {@link #issue}.
  *
- * <p>BouncyCastle encodes and the JDK signs, so no security provider is registered.
+ * <p>Certificates are encoded by BouncyCastle but signed by the JDK, so no security provider needs to be registered.
  */
 public final class CertificateAuthority {
     private static final Duration VALIDITY = Duration.ofDays(3650);
@@ -132,9 +132,9 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Issues a certificate. With names, it is valid for server and client authentication (etcd
-     * connects to itself with its server certificate, and a peer is both); without, for client
-     * authentication only.
+     * Issues a certificate. If names are given, the certificate is valid for both server and client authentication,
+     * because etcd connects to itself with its server certificate and peers act in both roles. Otherwise it is valid
+     * for client authentication only.
      *
      * @param names IP addresses and host names
      * @param keyPair the subject's key pair
@@ -164,8 +164,8 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Writes a member's certificates and keys to a directory, under the file names used in member
-     * options. For members that the lab does not install itself.
+     * Writes a member's certificates and keys to a directory, under the file names used in member options. Intended
+     * for members that the lab does not install itself.
      */
     public void issueMember(Path into, String host, String address) throws Failure {
         KeyPair keyPair = newKey();

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Connection settings for curl and etcdctl on a member's host. They authenticate with the member's
- * server certificate.
+ * Connection settings for curl and etcdctl on a member's host. Both tools authenticate with the member's server
+ * certificate.
  */
 final class ClientToolSettings {
     private ClientToolSettings() {}

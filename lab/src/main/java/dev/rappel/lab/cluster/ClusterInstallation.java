@@ -119,8 +119,8 @@ final class ClusterInstallation {
     }
 
     /**
-     * Adds the learner, retrying on "unhealthy cluster": etcd rejects new members until the
-     * existing ones have been connected for 5 s ({@code HealthInterval}).
+     * Adds the learner. Retries on "unhealthy cluster", because etcd rejects new members until the existing ones have
+     * been connected for 5 s ({@code HealthInterval}).
      */
     private static void add(LabCluster cluster, LabMember learner, Duration timeout)
             throws Failure, InterruptedException {
@@ -140,8 +140,8 @@ final class ClusterInstallation {
     }
 
     /**
-     * Waits until all members agree on a leader. On a busy machine another election may follow
-     * their first responses.
+     * Waits until all members agree on a leader. On a busy machine, another election may occur after the members
+     * first respond.
      */
     private static void awaitHealthy(LabCluster cluster, Duration timeout) throws Failure, InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();

@@ -53,6 +53,8 @@ final class ClusterMetadataFile {
     }
 
     /**
+     * Loads the cluster from the lab directory.
+     *
      * @param hosts all hosts of the lab; those without a member are ignored
      * @return empty if the file does not exist
      */
@@ -121,6 +123,8 @@ final class ClusterMetadataFile {
     }
 
     private static Failure unreadable(Path file, String why) {
-        return Failure.of(Failure.Kind.FAILED, "cannot use " + file).why(why).help("rappel lab down, then up");
+        return Failure.of(Failure.Kind.FAILED, "cannot use " + file)
+                .why(why)
+                .help("run rappel lab down, then rappel lab up");
     }
 }

@@ -30,8 +30,8 @@ public record ClusterSpec(
         Map<String, String> environment) {
 
     /**
-     * Characters that mean the same in a unit, a shell, an environment file and YAML. No etcd
-     * option needs others.
+     * Matches values that need no escaping in a systemd unit, a shell, an environment file or YAML. No etcd option
+     * needs other characters.
      */
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9._:/,=@+*\\[\\]-]*");
 
@@ -118,7 +118,9 @@ public record ClusterSpec(
     }
 
     /**
-     * @throws Failure USAGE if the name or value cannot be written in every style
+     * Returns a copy with an extra etcd option.
+     *
+     * @throws Failure USAGE if the name or value cannot be written in every {@link ConfigStyle}
      */
     public ClusterSpec flag(String name, String value) throws Failure {
         check(FLAG, name, "name of an etcd option");
@@ -133,7 +135,9 @@ public record ClusterSpec(
     }
 
     /**
-     * @throws Failure USAGE if the name or value cannot be written in a unit
+     * Returns a copy with an extra environment variable.
+     *
+     * @throws Failure USAGE if the name or value cannot be written in a systemd unit
      */
     public ClusterSpec variable(String name, String value) throws Failure {
         check(VARIABLE, name, "name of a variable");

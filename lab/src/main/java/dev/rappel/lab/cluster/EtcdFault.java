@@ -12,7 +12,7 @@ public enum EtcdFault {
     BROKEN_BINARY("broken-binary"),
     /** Sends SIGKILL once. The unit's {@code Restart=} decides what happens next. */
     KILLED("kill-etcd"),
-    /** Sends SIGSTOP: the ports accept connections, but nothing responds. Lasts until undone. */
+    /** Sends SIGSTOP, so that etcd's ports accept connections but never respond. Lasts until undone. */
     FROZEN("freeze-etcd");
 
     private final String word;
@@ -27,6 +27,8 @@ public enum EtcdFault {
     }
 
     /**
+     * Parses a command-line name.
+     *
      * @throws Failure USAGE if the fault is unknown
      */
     public static EtcdFault of(String word) throws Failure {

@@ -4,11 +4,17 @@ import dev.rappel.engine.text.Failure;
 
 /** The algorithm and PEM encoding of a private key. */
 public enum KeyFormat {
-    /** {@code PRIVATE KEY}, EC P-256: written by newer openssl commands. */
+    /** An EC P-256 key with the PEM label {@code PRIVATE KEY}, as written by newer openssl commands. */
     PKCS8("pkcs8"),
-    /** {@code RSA PRIVATE KEY}, 2048 bit: cfssl with {@code "algo": "rsa"}, openssl before 3. */
+    /**
+     * A 2048-bit RSA key with the PEM label {@code RSA PRIVATE KEY}, as written by cfssl with {@code "algo": "rsa"}
+     * and by openssl before version 3.
+     */
     PKCS1("pkcs1"),
-    /** {@code EC PRIVATE KEY}, P-256: cfssl with {@code "algo": "ecdsa"}, {@code openssl ec}. */
+    /**
+     * A P-256 key with the PEM label {@code EC PRIVATE KEY}, as written by cfssl with {@code "algo": "ecdsa"} and by
+     * {@code openssl ec}.
+     */
     SEC1("sec1");
 
     private final String word;
@@ -23,6 +29,8 @@ public enum KeyFormat {
     }
 
     /**
+     * Parses a command-line name.
+     *
      * @throws Failure USAGE if the format is unknown
      */
     public static KeyFormat of(String word) throws Failure {

@@ -89,8 +89,8 @@ public final class LabCluster {
     }
 
     /**
-     * Runs etcdctl as root on the first active member's host. Endpoints default to all members and
-     * certificates to the member's own; the arguments may override both.
+     * Runs etcdctl as root on the first active member's host. By default, etcdctl connects to all members using that
+     * member's certificates. The arguments may override the endpoints and the certificates.
      *
      * @throws Failure if no member is active; etcdctl's own errors are returned in the result
      */

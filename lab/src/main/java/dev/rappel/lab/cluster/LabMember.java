@@ -8,7 +8,7 @@ package dev.rappel.lab.cluster;
  * @param learner whether it was added as a learner
  */
 public record LabMember(String name, String address, String clientUrl, String peerUrl, boolean learner) {
-    /** The client port, on which every member also listens at 127.0.0.1. */
+    /** The client port. Every member also listens on this port at 127.0.0.1. */
     public static final int CLIENT_PORT = 2379;
 
     public static final int PEER_PORT = 2380;

@@ -1,8 +1,8 @@
 package dev.rappel.lab.cluster;
 
 /**
- * Shell scripts that run on cluster hosts. They avoid systemctl calls that reload all units, which
- * dominate the run time.
+ * Shell scripts that run on cluster hosts. The scripts avoid systemctl calls that reload all units, because such
+ * reloads dominate the run time.
  */
 final class LabMemberScripts {
     private LabMemberScripts() {}

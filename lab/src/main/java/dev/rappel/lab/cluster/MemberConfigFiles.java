@@ -58,7 +58,10 @@ final class MemberConfigFiles {
                     """.formatted(environmentLines(), layout.etcd(), arguments(options, " \\\n  "), restart())));
     }
 
-    /** The unit is a verbatim copy from etcd-server 3.4.23-4, except for {@code Restart=}. */
+    /**
+     * Returns the files for the Debian style. The unit is a verbatim copy from etcd-server 3.4.23-4, except for
+     * {@code Restart=}.
+     */
     private List<InstalledFile> debian() {
         Map<String, String> variables = new LinkedHashMap<>();
         Map<String, String> arguments = new LinkedHashMap<>(options);
@@ -182,7 +185,10 @@ final class MemberConfigFiles {
                         joined(arguments, "--%s=\\\"%s\\\" ").strip(), restart())));
     }
 
-    /** The unit is contrib/systemd/etcd.service of etcd itself, as packages install it. */
+    /**
+     * Returns the files for the drop-in style. The unit is etcd's own contrib/systemd/etcd.service, as installed by
+     * packages.
+     */
     private List<InstalledFile> dropin() {
         Map<String, String> arguments = new LinkedHashMap<>(options);
         Map<String, String> others = new LinkedHashMap<>();

@@ -3,7 +3,7 @@ package dev.rappel.lab.cluster;
 import java.util.Optional;
 
 /**
- * The file paths of a configuration style, matching the setup that it imitates.
+ * The file paths used by a {@link ConfigStyle}, which match those of the production setup that the style imitates.
  *
  * @param binDir the directory containing etcd, etcdctl and etcdutl
  * @param user the user that runs etcd and owns its data and keys

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Installs members on hosts: removes any previous installation, installs, starts and waits. */
+/** Installs members on hosts, replacing any previous installation, then starts them and waits until they respond. */
 record MemberInstallation(
         ClusterSpec spec, Optional<CertificateAuthority> pki, Release release, String token, Duration timeout) {
     /**
-     * Removes etcd from all hosts. This must finish before any member starts, or it could reach an
-     * old member and fail with "has already been bootstrapped".
+     * Removes etcd from all hosts. Must finish before any new member starts, because the new member could otherwise
+     * reach an old one and fail with "has already been bootstrapped".
      */
     static void clear(List<LabHost> hosts) throws Failure, InterruptedException {
         Parallel.untilFailure(hosts, host -> {
@@ -28,7 +28,7 @@ record MemberInstallation(
             if (!result.ok()) {
                 throw Failure.of(Failure.Kind.FAILED, host.name() + " cannot become a member")
                         .why("another process is still listening on port 2379 or 2380")
-                        .help("reset the host: rappel lab down, then up")
+                        .help("reset the host: rappel lab down, then rappel lab up")
                         .evidence(result.lastLines(5));
             }
             return host;

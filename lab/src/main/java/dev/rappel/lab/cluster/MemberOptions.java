@@ -24,9 +24,11 @@ record MemberOptions(Map<String, String> byFlag) {
     }
 
     /**
-     * @param all all cluster members when this one starts, including itself
-     * @param token must be new for these addresses, or an old member that is still running could be
-     *     mistaken for a member of the new cluster
+     * Returns the options for one member.
+     *
+     * @param all all cluster members at the time this member starts, including itself
+     * @param token the initial cluster token, which must not have been used with these addresses before, so that an
+     *     old member that is still running is not mistaken for a member of the new cluster
      */
     static MemberOptions of(
             ClusterSpec spec, LabMember self, List<LabMember> all, String token, InitialClusterState state) {

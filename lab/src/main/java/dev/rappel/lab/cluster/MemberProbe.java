@@ -15,7 +15,10 @@ import java.util.Optional;
 final class MemberProbe {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The member is run by either etcd.service or a kubelet. A missing unit reports inactive. */
+    /**
+     * Prints the state of the unit that runs the member, which is either etcd.service or the kubelet. A missing unit
+     * is reported as inactive.
+     */
     private static final String ACTIVE = "systemctl is-active etcd kubelet | sort | head -n 1\n";
 
     /** Prints three lines: the unit state, the /version response and etcdctl's endpoint status. */
@@ -29,7 +32,10 @@ final class MemberProbe {
 
     private MemberProbe() {}
 
-    /** The state from {@code systemctl is-active}, or {@code unreachable}. */
+    /**
+     * Returns the unit state reported by {@code systemctl is-active}, or {@code unreachable} if the host does not
+     * respond.
+     */
     static String unit(PlacedMember placed) throws InterruptedException {
         try {
             String state = placed.host().exec(ACTIVE).out().strip();

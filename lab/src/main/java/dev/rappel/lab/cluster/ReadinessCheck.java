@@ -30,6 +30,8 @@ record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration timeo
     }
 
     /**
+     * Waits until one member is ready.
+     *
      * @throws Failure with the last journal lines if the unit fails or the wait times out
      */
     void await(PlacedMember placed) throws Failure, InterruptedException {

@@ -1,10 +1,10 @@
 package dev.rappel.lab.cluster;
 
-/** The unit's {@code Restart=}. */
+/** The {@code Restart=} setting of the etcd unit. */
 public enum RestartPolicy {
     /**
-     * The style's default: {@code on-abnormal} for Debian, {@code always} for kubespray and etcd's
-     * own unit, otherwise {@code on-failure}.
+     * Uses the default of the {@link ConfigStyle}, which is {@code on-abnormal} for Debian, {@code always} for
+     * kubespray and etcd's own unit, and {@code on-failure} otherwise.
      */
     OF_STYLE,
     ALWAYS,

@@ -20,7 +20,7 @@ public sealed interface TlsMode {
         return new Mutual(keyForm);
     }
 
-    /** The scheme of every URL of the cluster. */
+    /** Returns the URL scheme for client and peer connections. */
     default String scheme() {
         return switch (this) {
             case Off() -> "http";

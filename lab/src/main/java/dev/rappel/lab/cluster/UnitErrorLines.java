@@ -20,9 +20,11 @@ final class UnitErrorLines {
     private UnitErrorLines() {}
 
     /**
+     * Extracts the error lines from the most recent start attempt that logged anything.
+     *
      * @param lines the output of {@code journalctl -o cat}, oldest first
-     * @return the non-routine lines before any usage text, from the last start that logged
-     *     anything; the last lines if there are none
+     * @return the lines before any usage text, excluding info and debug messages, or the last log lines if no such
+     *     lines exist
      */
     static List<String> extract(List<String> lines, int maxLines) {
         List<String> run = lastRun(lines);

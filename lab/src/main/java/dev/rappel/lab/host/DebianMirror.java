@@ -12,24 +12,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The Debian mirror, signing keys and proxy of this machine's apt, so that the lab works with a
- * corporate mirror. They are queried from apt, because only apt reliably interprets its one-line
+ * The Debian mirror, signing keys and proxy that apt uses on this machine. Reusing these settings lets the lab work
+ * with a corporate mirror. The settings are queried from apt, because only apt reliably interprets its one-line
  * lists, deb822 files, preferences and proxy settings.
  *
- * @param url empty if apt has no Debian mirror, as on Ubuntu; the installer then uses its default
+ * @param url the mirror URL, or empty if apt has no Debian mirror (as on Ubuntu), in which case the installer uses
+ *     its default
  * @param keys the mirror's signing key files; empty for Debian's own keys
- * @param proxy empty if there is none
+ * @param proxy the proxy URL, or empty if there is none
  */
 record DebianMirror(String url, List<Path> keys, String proxy) {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    /** {@code 'http://mirror.example/debian/pool/main/b/base-files/…'}, as apt-get(8) prints it. */
+    /**
+     * Matches a package URL as printed by apt-get(8), such as {@code
+     * 'http://mirror.example/debian/pool/main/b/base-files/…'}.
+     */
     private static final Pattern PACKAGE = Pattern.compile("(?m)^'(https?://[^']+?)/+pool/");
 
     private static final Pattern PROXY = Pattern.compile("proxy[ =]'([^']*)'");
     private static final Path HELPER = Path.of("/usr/lib/apt/apt-helper");
 
-    /** The signing key option in both list formats; see sources.list(5). */
+    /** Matches the signing key option in both the one-line and deb822 formats; see sources.list(5). */
     private static final Pattern SIGNED_BY = Pattern.compile("(?im)signed-by\\s*[:=]\\s*(/[^\\s\\],]+)");
 
     DebianMirror {
@@ -37,7 +41,9 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
     }
 
     /**
-     * @param userMirror the user's mirror; empty to use apt's
+     * Determines the mirror settings for this machine.
+     *
+     * @param userMirror the mirror specified by the user, or empty to use apt's mirror
      * @param work a scratch directory for package lists, used if apt has none
      */
     static DebianMirror of(LocalMachine machine, String userMirror, Path work) throws Failure, InterruptedException {
@@ -107,7 +113,10 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
         }
     }
 
-    /** Returns apt's proxy: per host or auto-detected, otherwise per scheme. See apt.conf(5). */
+    /**
+     * Returns apt's proxy for the URL. A per-host or auto-detected proxy takes precedence over the proxy for the URL
+     * scheme. See apt.conf(5).
+     */
     private static String proxy(LocalMachine machine, String url) throws Failure, InterruptedException {
         String target = url.isEmpty() ? "http://debian.example/" : url;
         List<String> found = new ArrayList<>();

@@ -14,7 +14,7 @@ import java.util.Optional;
  * DOCKER_HOST} work as usual.
  */
 public final class DockerCli {
-    /** Long enough for a busy daemon, short enough to detect a hung one. */
+    /** The timeout for docker commands, chosen to tolerate a busy daemon but still detect a hung one. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final CacheDirectory cache;

@@ -29,7 +29,10 @@ final class DockerFirewallCleanup {
 
     private DockerFirewallCleanup() {}
 
-    /** Returns the state to restore later; empty if the lab should leave the rules alone. */
+    /**
+     * Captures the firewall state before dockerd starts, so that it can be restored later. Returns empty if the lab
+     * should not modify the rules.
+     */
     static Optional<String> beforeDocker(LocalMachine machine) throws Failure, InterruptedException {
         String policy =
                 machine.run(List.of("sh", "-c", READ_POLICY), TIMEOUT).out().strip();

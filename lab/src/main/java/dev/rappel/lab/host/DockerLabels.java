@@ -1,11 +1,11 @@
 package dev.rappel.lab.host;
 
 /**
- * The labels on every Docker object that a lab creates. They are the source of truth for which labs
- * exist, and survive loss of the cache.
+ * The labels on every Docker object that a lab creates. These labels are the source of truth for which labs exist,
+ * and remain even if the cache directory is deleted.
  */
 final class DockerLabels {
-    /** The lab's name; on containers and networks. */
+    /** The label that holds the lab name on containers and networks. */
     static final String LAB = "dev.rappel.lab";
 
     /**

@@ -26,8 +26,8 @@ final class DockerSetup {
     private final LabDockerDaemon daemon;
 
     /**
-     * Held while starting or stopping Docker; a second dockerd would block on the first one's
-     * files.
+     * The lock file held while starting or stopping Docker, because a second dockerd would block on the files of the
+     * first.
      */
     private final Path lockFile;
 
@@ -66,7 +66,7 @@ final class DockerSetup {
     /**
      * Stops Docker if the lab started it.
      *
-     * @param unused evaluated while holding the start/stop lock
+     * @param unused checks that no containers remain, and is called while holding the start/stop lock
      */
     void stopIfOurs(Unused unused) throws Failure, InterruptedException {
         try (var _ = InterprocessLock.hold(lockFile)) {
@@ -92,8 +92,8 @@ final class DockerSetup {
     }
 
     /**
-     * Fails if the user selected the daemon or lacks permission to use it; the lab cannot fix
-     * either.
+     * Fails if the user selected a specific daemon or lacks permission to use Docker, because the lab cannot fix
+     * either problem.
      */
     private void refuseIfUserManaged(String reason) throws Failure {
         for (String name : List.of("DOCKER_HOST", "DOCKER_CONTEXT")) {

@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The metadata of every file on a host's root file system. Content is not needed: any change to
- * content or permissions updates the ctime, which cannot be set.
+ * The metadata of every file on a host's root file system. File content is not recorded, because any change to
+ * content or permissions updates the ctime, which cannot be set explicitly.
  */
 record FileMetadataSnapshot(Map<String, Entry> entries) {
 
@@ -20,7 +20,9 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
                     + "|/etc/(hosts|hostname|resolv\\.conf|mtab|\\.pwd\\.lock)|/\\.dockerenv");
 
     /**
-     * @param type find's type letter: f, d, l, …
+     * The metadata of one file.
+     *
+     * @param type the file type as printed by find, such as f, d or l
      * @param owner the numeric user and group
      * @param modified the mtime, in whole seconds
      * @param changed the ctime
@@ -65,9 +67,9 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
     }
 
     /**
-     * Reads what {@code find -printf '%y %m %U %G %s %T@ %C@ %p\t%l\0'} printed.
+     * Parses the output of {@code find -printf '%y %m %U %G %s %T@ %C@ %p\t%l\0'}.
      *
-     * @throws IllegalArgumentException when it did not print that
+     * @throws IllegalArgumentException if the listing is malformed
      */
     static FileMetadataSnapshot parse(String listing) {
         Map<String, Entry> entries = new TreeMap<>();

@@ -10,6 +10,8 @@ final class FirstBootScript {
     private FirstBootScript() {}
 
     /**
+     * Returns the first-boot script for a host with the given options.
+     *
      * @param gateway this machine's address in the lab's network
      */
     static String script(HostOptions options, String gateway) {

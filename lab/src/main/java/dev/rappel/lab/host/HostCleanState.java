@@ -18,9 +18,7 @@ import java.util.regex.Pattern;
 final class HostCleanState {
     private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
 
-    /**
-     * The directories backed up from the clean host: those that tests and the first boot modify.
-     */
+    /** The directories that are backed up from the clean host because tests and the first boot modify them. */
     private static final List<String> COPIED = List.of("etc", "home", "root", "var", "usr/local", "opt", "srv");
 
     private static final List<String> NOT_COPIED =
@@ -33,7 +31,8 @@ final class HostCleanState {
                     .negate());
 
     /**
-     * With more changes than this outside the backed-up directories, recreating the host is faster.
+     * The maximum number of files outside the backed-up directories to restore from the image. Above this limit,
+     * recreating the host is faster.
      */
     private static final int MAX_FILES_FROM_IMAGE = 20;
 

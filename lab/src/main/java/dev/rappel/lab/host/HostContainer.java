@@ -10,9 +10,9 @@ final class HostContainer {
     private HostContainer() {}
 
     /**
-     * Returns the {@code docker} arguments that create the container. It is not privileged: systemd
-     * needs to mount, faults need to filter and shape traffic, and nothing on this machine is
-     * accessible from inside.
+     * Returns the {@code docker} arguments that create the container. The container is not privileged, but systemd
+     * can mount file systems and faults can filter and shape traffic. Nothing on this machine is accessible from
+     * inside the container.
      */
     static List<String> createArguments(
             String image, String lab, LabNetwork network, LabHost host, HostOptions options, List<LabHost> neighbours) {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * record is kept. The exception is {@link Reboot}, which leaves nothing to undo.
  */
 public sealed interface HostFault {
-    /** Freezes the host: nothing runs or responds, but connections stay open. */
+    /** Freezes the host, so that nothing runs or responds but connections stay open. */
     record Pause() implements HostFault {}
 
     /** Powers the host off without a shutdown. Undoing it boots the host. */
@@ -48,9 +48,9 @@ public sealed interface HostFault {
 
     /** How sshd is broken. */
     enum Sshd {
-        /** Not running: the port is closed. */
+        /** sshd is not running, so the port is closed. */
         STOPPED,
-        /** Running, and refusing every user. */
+        /** sshd is running but rejects every user. */
         REFUSING
     }
 

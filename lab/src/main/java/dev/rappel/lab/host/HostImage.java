@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The image that all hosts boot, tagged with the hash of its recipe. If Docker loses it, it is
- * reloaded from the cache in seconds.
+ * The Docker image that all hosts boot, tagged with the hash of its build files. If the image is removed from Docker,
+ * it is reloaded from the cache in seconds.
  */
 public final class HostImage {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -29,7 +29,7 @@ public final class HostImage {
         this.progress = progress;
     }
 
-    /** {@code rappel-lab-host:} and a hash of the recipe. */
+    /** Returns the image name, which is {@code rappel-lab-host:} followed by a hash of the build files. */
     public static String name() {
         return "rappel-lab-host:" + ImageRecipe.hash();
     }
@@ -83,7 +83,7 @@ public final class HostImage {
         return false;
     }
 
-    /** Saves a copy in the cache. Failures are ignored, since the image works without it. */
+    /** Saves a copy of the image in the cache. Failures are ignored because the copy is optional. */
     private void saveToCache() throws Failure, InterruptedException {
         Packing packing = Packing.best();
         Path file = file(packing);

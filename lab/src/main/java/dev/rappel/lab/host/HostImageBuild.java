@@ -17,13 +17,19 @@ final class HostImageBuild {
     private static final String DEBIAN = "debian:bookworm-slim";
     private static final String OWN_BASE = "rappel-lab-base";
 
-    /** Short, so that an unreachable registry does not cost more time than debootstrap. */
+    /**
+     * The pull timeout when debootstrap is available as a fallback. It is short so that waiting for an unreachable
+     * registry does not take longer than debootstrap would.
+     */
     private static final Duration SHORT_PULL = Duration.ofSeconds(20);
 
     private static final Duration LONG_PULL = Duration.ofMinutes(5);
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
 
-    /** The base system, its packages, the image and its cached copy briefly coexist. */
+    /**
+     * The free space required for a build, during which the base system, its packages, the image and its cached copy
+     * are briefly all on disk.
+     */
     private static final long REQUIRED_BYTES = 1_200_000_000L;
 
     /** Below this much free space, a failed command is attributed to a full disk. */
@@ -107,8 +113,8 @@ final class HostImageBuild {
     }
 
     /**
-     * Returns a directory's free space. If it cannot be measured, assumes there is enough and lets
-     * the build find out.
+     * Returns the free space in a directory, or {@code Long.MAX_VALUE} if it cannot be measured, so that the build is
+     * still attempted.
      */
     private static long free(Path directory) {
         try {

@@ -51,7 +51,7 @@ public record HostOptions(
         smallDisks = List.copyOf(smallDisks);
     }
 
-    /** User {@code ops}, key login, sudo without a password, port 22, bash. */
+    /** Returns the default options: user {@code ops} with key-based login, passwordless sudo, port 22 and bash. */
     public static HostOptions standard() {
         return new HostOptions(
                 "ops", Optional.empty(), false, 22, "/bin/bash", false, false, false, false, false, false, List.of());
@@ -101,7 +101,7 @@ public record HostOptions(
         return with(draft -> draft.hardened = true);
     }
 
-    /** Adds a file system of {@code bytes} at {@code path}. */
+    /** Returns a copy with a size-limited file system of {@code bytes} mounted at {@code path}. */
     public HostOptions withSmallDisk(String path, long bytes) {
         return with(draft -> draft.smallDisks.add(new SmallDisk(path, bytes)));
     }
@@ -159,7 +159,7 @@ public record HostOptions(
         }
     }
 
-    /** Omits the password. */
+    /** Returns a description that omits the sudo password. */
     @Override
     public String toString() {
         return "HostOptions[user=%s, sudo %s, port %d, shell %s]"

@@ -12,7 +12,7 @@ final class HostSpecCheck {
     private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,30}");
     private static final Set<String> SHELLS = Set.of("/bin/bash", "/bin/sh", "/usr/bin/fish");
 
-    /** Hosts use addresses .10 to .250 of the subnet. */
+    /** The maximum number of hosts in a lab. Hosts use addresses .10 to .250 of the subnet. */
     private static final int MAX_HOSTS = 200;
 
     private HostSpecCheck() {}

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Boots the hosts of a lab, and removes everything again on failure. */
 final class HostStartup {
-    /** A boot normally takes a second, but much longer on a busy machine. */
+    /** The boot timeout. A boot normally takes a second, but can take much longer on a busy machine. */
     private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(90);
 
-    /** Lower addresses in the subnet are reserved for this machine. */
+    /** The offset of the first host address in the subnet. Lower addresses are reserved for this machine. */
     private static final int FIRST_ADDRESS = 10;
 
     /** How long Docker may still start a container after the requesting client was killed. */

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The state of a host at one moment: processes, mounts, memory, network, names, files.
+ * A snapshot of a host's processes, mounts, memory, network, names and files.
  *
- * @param sections the text of each section that {@code state.sh} prints, without the files
- * @param files the root file system
+ * @param sections the text of each section that {@code state.sh} prints, except for the file listing
+ * @param files the metadata of the root file system
  */
 record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot files) {
     static final List<String> SECTIONS = List.of("units", "mounts", "memory", "network", "names");

@@ -11,15 +11,16 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * The files that an image of a host is built from, and the name that follows from their content.
- */
+/** The files from which the host image is built, and the content hash that is used as its tag. */
 final class ImageRecipe {
     private static final List<String> FILES = List.of("Dockerfile", "setup.sh", "init");
 
     private ImageRecipe() {}
 
-    /** Twelve hexadecimal digits: another recipe, another image. */
+    /**
+     * Returns the first twelve hexadecimal digits of the SHA-256 of the files, so that any change to the files
+     * results in a new image tag.
+     */
     static String hash() {
         try {
             MessageDigest sha = MessageDigest.getInstance("SHA-256");
@@ -33,7 +34,7 @@ final class ImageRecipe {
         }
     }
 
-    /** Lays the files into a folder, as what {@code docker build} calls a context. */
+    /** Writes the files to a directory that serves as the {@code docker build} context. */
     static void layInto(Path folder) throws IOException {
         Files.createDirectories(folder);
         for (String file : FILES) {

@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A local process connected to a lab's hosts. The next lab reuses the addresses, so a client that
- * outlives its lab would talk to the new one.
+ * A local process connected to a lab's hosts. The next lab reuses the addresses, so a client that outlives its lab
+ * would connect to the new lab.
  *
- * @param program the command name, without arguments, which may contain passwords
+ * @param program the command name; arguments are omitted because they may contain passwords
  */
 public record LabClientProcess(ProcessHandle process, String program) {
-    /** Long enough for a load client to verify its writes. */
+    /** The grace period after SIGTERM, which is long enough for a load client to verify its writes. */
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     /** A process in the output of {@code ss -p}: {@code users:(("java",pid=4711,fd=8))}. */
@@ -52,7 +52,7 @@ public record LabClientProcess(ProcessHandle process, String program) {
         return List.copyOf(clients);
     }
 
-    /** Whether this is {@code rappel lab load}, which belongs to the lab. */
+    /** Whether this process is the lab's own load client, {@code rappel lab load}. */
     public boolean isLoad() {
         try {
             String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));

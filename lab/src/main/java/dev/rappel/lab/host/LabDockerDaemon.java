@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A dockerd started by the lab on a machine without systemd. Its data is in the cache, along with
- * its PID and a list of what it created elsewhere, so that removing the last lab can clean up.
+ * A dockerd started by the lab on a machine without systemd. The cache directory holds the daemon's data, its PID and
+ * a list of what it created outside the cache, so that everything can be cleaned up when the last lab is removed.
  */
 final class LabDockerDaemon {
     private static final Duration GRACE = Duration.ofSeconds(20);

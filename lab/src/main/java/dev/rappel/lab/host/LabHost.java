@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A running lab host. The lab controls it through Docker, which works even when its network or sshd
- * is broken; tests should use SSH.
+ * A running lab host. The lab controls the host through Docker, which works even when the host's network or sshd is
+ * broken. Tests should use SSH instead.
  */
 public final class LabHost {
     private static final Duration EXEC_TIMEOUT = Duration.ofSeconds(60);
@@ -55,7 +55,7 @@ public final class LabHost {
         return address;
     }
 
-    /** The port of sshd. */
+    /** Returns the port that sshd listens on. */
     public int port() {
         return port;
     }
@@ -65,7 +65,7 @@ public final class LabHost {
         return user;
     }
 
-    /** Whether only the lab's jump host can reach it. */
+    /** Whether this host is reachable only through the lab's jump host. */
     public boolean behindJump() {
         return behindJump;
     }
@@ -138,8 +138,8 @@ public final class LabHost {
     /**
      * Copies a local file to the host atomically, creating missing directories.
      *
-     * @param mode as for chmod: "0755"
-     * @param owner as for chown: "root:root"
+     * @param mode the mode in chmod syntax, such as "0755"
+     * @param owner the owner in chown syntax, such as "root:root"
      */
     public void put(Path local, String remote, String mode, String owner) throws Failure, InterruptedException {
         LocalCommand put = script(PUT, remote, mode, owner).input(local);

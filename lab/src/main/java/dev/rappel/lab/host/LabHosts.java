@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The hosts of one lab, on their own network. Docker is the source of truth: every resource is
- * labelled with the lab's name.
+ * The hosts of one lab, on their own network. Every Docker resource is labelled with the lab's name, so Docker is the
+ * source of truth.
  */
 public final class LabHosts {
     /** The name of the jump host. */
@@ -51,7 +51,10 @@ public final class LabHosts {
         return new HostStartup(docker, cache, lab, specs, progress).run();
     }
 
-    /** Returns the existing hosts of a lab, even a partial one; empty if there are none. */
+    /**
+     * Returns the existing hosts of a lab, even if the lab was only partially created. Returns empty if there are no
+     * hosts.
+     */
     public static Optional<LabHosts> of(DockerCli docker, CacheDirectory cache, String lab)
             throws Failure, InterruptedException {
         LabDirectory folder = LabDirectory.of(cache, lab);
@@ -102,7 +105,7 @@ public final class LabHosts {
     }
 
     /**
-     * Removes a lab's containers, network and directory, as far as they exist.
+     * Removes a lab's containers, network and directory, skipping any that do not exist.
      *
      * @return the number of hosts removed
      */
@@ -141,7 +144,7 @@ public final class LabHosts {
         return all;
     }
 
-    /** The hosts without the jump host. */
+    /** Returns all hosts except the jump host. */
     public List<LabHost> targets() {
         return all.stream().filter(h -> !h.name().equals(JUMP)).toList();
     }

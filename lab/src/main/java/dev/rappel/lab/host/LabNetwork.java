@@ -21,7 +21,10 @@ import java.util.Optional;
  */
 record LabNetwork(String name, Ipv4Subnet subnet) {
 
-    /** The maximum number of attempts when free subnets keep being taken concurrently. */
+    /**
+     * The maximum number of attempts to create the network. An attempt fails if another process takes the chosen
+     * subnet first.
+     */
     private static final int MAX_ATTEMPTS = 20;
 
     static String nameFor(String lab) {

@@ -27,7 +27,7 @@ final class LocalAptInstaller {
         this.progress = progress;
     }
 
-    /** Whether this user may install packages here at all. */
+    /** Whether the current user can install packages on this machine. */
     boolean possible() {
         return machine.root()
                 && machine.has("apt-get")

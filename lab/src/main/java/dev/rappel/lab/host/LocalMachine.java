@@ -17,12 +17,12 @@ interface LocalMachine {
 
     boolean root();
 
-    /** Returns the IDs of the distribution and its ancestors, such as "ubuntu", "debian". */
+    /** Returns the IDs of the Linux distribution and of those it is derived from, such as "ubuntu" and "debian". */
     List<String> distribution();
 
     boolean has(String program);
 
-    /** The name of process 1. */
+    /** Returns the name of the init process (PID 1). */
     String init();
 
     /**

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Caches the binaries and images of a Kubernetes node. They come from package registries; no image
+ * Caches the binaries and images of a Kubernetes node. Everything is fetched from package registries, so no image
  * registry is contacted.
  */
 public final class NodePackageCache {

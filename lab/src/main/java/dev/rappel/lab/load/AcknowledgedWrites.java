@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  * must never reappear.
  */
 final class AcknowledgedWrites {
-    /** Half of all reads pick from this many of the newest keys. */
+    /** The number of most recent keys that half of all reads are directed to. */
     private static final int NEWEST = 64;
 
     private static final long NONE = -1;
@@ -96,8 +96,8 @@ final class AcknowledgedWrites {
     }
 
     /**
-     * Picks a random acknowledged key, with the oldest value that a read starting now may return;
-     * empty if there is none.
+     * Picks a random acknowledged key and returns it with the oldest value that a read starting now may return.
+     * Returns empty if no write has been acknowledged.
      */
     synchronized Optional<Promise> any(RandomGenerator random) {
         if (acknowledged.isEmpty()) {
@@ -109,7 +109,7 @@ final class AcknowledgedWrites {
     }
 
     /**
-     * Whether a read that just finished may return this sequence number: no older than {@code
+     * Whether a read that just finished may return this sequence number. The value must be no older than {@code
      * before}, which was acknowledged when the read began, and no newer than the latest attempt.
      */
     synchronized boolean mayBeFound(Promise before, long found) {
@@ -125,7 +125,7 @@ final class AcknowledgedWrites {
                 .toList();
     }
 
-    /** The number of keys that were attempted, acknowledged or not. */
+    /** Returns the number of keys for which a write was attempted, whether or not it was acknowledged. */
     synchronized int keys() {
         return entries.size();
     }

@@ -9,9 +9,9 @@ import java.util.List;
  *
  * @param ok the number of successful calls
  * @param errors failed calls by kind, most frequent first
- * @param longestGap the longest time without a successful call. A run is measured from its first
- *     successful call (or its start, if there was none) until it is stopped. A later phase is
- *     measured from its mark to the next, so a gap that spans a mark is split between both phases
+ * @param longestGap the longest time without a successful call. A run is measured from its first successful call (or
+ *     its start, if there was none) until it is stopped. A later phase is measured from its start to the start of the
+ *     next phase, so a gap that spans a phase boundary is split between both phases
  * @param p50 the median latency of successful calls
  * @param p99 the 99th percentile latency of successful calls
  * @param longest the maximum latency of successful calls

@@ -8,7 +8,10 @@ import java.util.Map;
 
 /** Collects statistics for one type of call over one interval. Not thread-safe. */
 final class CallMeter {
-    /** Bounds the report if a server includes a unique number in each error message. */
+    /**
+     * The maximum number of distinct error kinds, which limits the report size if a server includes a unique number
+     * in each error message.
+     */
     private static final int MAX_ERROR_KINDS = 40;
 
     private static final ErrorKind OTHERS = new ErrorKind("OTHER", "further error kinds");
@@ -33,8 +36,10 @@ final class CallMeter {
     private long gapNanos;
 
     /**
-     * @param fromFirstCall whether to measure gaps from the first successful call, which excludes
-     *     connection setup at the start of a run
+     * Creates a meter for an interval that starts at {@code beganNanos}.
+     *
+     * @param fromFirstCall whether to measure gaps from the first successful call, which excludes connection setup at
+     *     the start of a run
      */
     CallMeter(long beganNanos, boolean fromFirstCall) {
         this.beganNanos = beganNanos;

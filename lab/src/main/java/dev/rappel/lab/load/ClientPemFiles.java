@@ -11,8 +11,10 @@ import java.util.Optional;
  */
 public record ClientPemFiles(Path ca, Optional<Identity> own) {
     /**
-     * @param certificate the client's certificate, followed by intermediate ones if there are any
-     * @param key its private key, unencrypted: PKCS#8, PKCS#1 (cfssl, openssl before 3) or SEC1
+     * A client certificate and its private key.
+     *
+     * @param certificate the client certificate, followed by any intermediate certificates
+     * @param key the unencrypted private key in PKCS#8, PKCS#1 (cfssl, openssl before 3) or SEC1 format
      */
     public record Identity(Path certificate, Path key) {}
 

@@ -57,7 +57,7 @@ final class ClusterChannel implements AutoCloseable {
         return response.future;
     }
 
-    /** A linearizable read of one key. */
+    /** Performs a linearizable read of one key. */
     CompletableFuture<RangeResponse> get(String key) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();

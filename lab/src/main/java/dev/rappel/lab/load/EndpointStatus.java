@@ -4,9 +4,9 @@ package dev.rappel.lab.load;
  * The status reported by a member.
  *
  * @param member the member ID
- * @param leader the ID of its current leader; 0 if there is none
- * @param term the raft term of its last applied entry, and thus a term that had a leader (etcd 3.4
- *     to 3.7 set it when applying an entry)
+ * @param leader the ID of the member's current leader, or 0 if there is none
+ * @param term the raft term of the member's last applied entry. This term always had a leader, because etcd 3.4 to
+ *     3.7 update the field when applying an entry
  * @param version the server version, such as {@code 3.7.1}
  */
 public record EndpointStatus(long member, long leader, long term, String version) {

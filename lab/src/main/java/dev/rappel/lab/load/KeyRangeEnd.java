@@ -20,7 +20,7 @@ final class KeyRangeEnd {
         return ByteString.copyFrom(new byte[1]);
     }
 
-    /** The next possible key. */
+    /** Returns the key that immediately follows {@code key} in byte order. */
     static ByteString after(ByteString key) {
         return key.concat(ByteString.copyFrom(new byte[1]));
     }

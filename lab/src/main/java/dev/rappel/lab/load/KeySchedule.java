@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses a writer's next key: usually a new one, but every fifth write overwrites a recent one.
- * Keys that leave the window of recent keys are never written again.
+ * Chooses a writer's next key. Most writes use a new key, but every fifth write overwrites a recent key. Keys that
+ * leave the window of recent keys are never written again.
  */
 final class KeySchedule {
     /** The number of a writer's newest keys that may be overwritten. */
@@ -46,7 +46,7 @@ final class KeySchedule {
         return new Write(key, step);
     }
 
-    /** Retires a key that has an unacknowledged attempt. */
+    /** Stops using a key because a write to it was not acknowledged. */
     void close(String key) {
         window.remove(key);
     }

@@ -7,7 +7,7 @@ import java.time.Duration;
  * kilobytes.
  */
 final class LatencyBuckets {
-    /** The number of buckets per power of two of microseconds. */
+    /** The number of buckets for each doubling of the latency, which is measured in microseconds. */
     private static final int STEPS = 64;
 
     private static final int STEP_BITS = 6;

@@ -12,6 +12,8 @@ import java.util.Optional;
  */
 public record LeaderHistory(List<Term> terms) {
     /**
+     * A raft term in which a leader was observed.
+     *
      * @param leader the leader's member ID in hexadecimal, if a status response reported it
      */
     public record Term(long term, Optional<String> leader, Instant seen) {}

@@ -13,8 +13,9 @@ final class LoadClientTls {
     private LoadClientTls() {}
 
     /**
-     * @throws Failure INVALID if a file is unreadable or malformed, or the key does not match the
-     *     certificate
+     * Creates the TLS context from the PEM files.
+     *
+     * @throws Failure INVALID if a file is unreadable or malformed, or the key does not match the certificate
      */
     static SslContext of(ClientPemFiles files) throws Failure {
         SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)

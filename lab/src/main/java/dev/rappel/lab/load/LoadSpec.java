@@ -14,23 +14,20 @@ import java.util.function.Consumer;
  * The configuration of a load client.
  *
  * @param endpoints the members' client URLs, either all {@code http://…} or all {@code https://…}
- * @param tls present if and only if the endpoints use {@code https}
+ * @param tls the TLS files, present if and only if the endpoints use {@code https}
  * @param writers the number of writer threads
  * @param readers the number of threads doing linearizable reads
  * @param callDeadline the timeout for each call
- * @param timeout how long a thread waits for a response before sending its next call, with another
- *     key, concurrently. Applications have several requests in flight, and without this a
- *     one-second outage would appear as long as the call deadline. Set it to the call deadline for
- *     one call at a time
+ * @param timeout how long a thread waits for a response before it sends a concurrent call for another key. This
+ *     imitates applications, which have several requests in flight, and keeps a one-second outage from appearing as
+ *     long as the call deadline. Set it to the call deadline to send one call at a time
  * @param verifyDeadline the total timeout for reading back all writes
  * @param valueSize the value size in bytes; a value is never shorter than its identifying header
  * @param prefix the key prefix, which must be unique to this run
- * @param perSecond the rate limit for all writers together, and separately for all readers; empty
- *     for unlimited
- * @param maxKeys the maximum number of new keys, after which recent keys are overwritten; bounds
- *     the memory and verification time of a long run
- * @param keepKeys whether to leave the keys in the cluster; they are always kept if a write was
- *     lost
+ * @param perSecond the rate limit for all writers together, and separately for all readers; empty for unlimited
+ * @param maxKeys the maximum number of new keys, after which recent keys are overwritten; bounds the memory and
+ *     verification time of a long run
+ * @param keepKeys whether to leave the keys in the cluster; they are always kept if a write was lost
  */
 public record LoadSpec(
         List<URI> endpoints,
@@ -166,6 +163,8 @@ public record LoadSpec(
     }
 
     /**
+     * Validates the settings.
+     *
      * @throws Failure USAGE for the first invalid setting
      */
     void check() throws Failure {

@@ -16,6 +16,8 @@ final class OpenCalls {
     private final Duration waitTimeout;
 
     /**
+     * Creates a tracker with no calls in flight.
+     *
      * @param waitTimeout how long {@link #send} waits for a response
      */
     OpenCalls(Duration waitTimeout) {
@@ -57,7 +59,7 @@ final class OpenCalls {
         }
     }
 
-    /** Waits for all calls to complete, which their deadlines guarantee. */
+    /** Waits for all calls to complete. The wait is bounded because every call has a deadline. */
     void await() throws InterruptedException {
         permits.acquire(MAX_IN_FLIGHT);
         permits.release(MAX_IN_FLIGHT);

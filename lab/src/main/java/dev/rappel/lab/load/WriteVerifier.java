@@ -28,7 +28,7 @@ final class WriteVerifier {
     private static final int PAGE_BYTES = 1 << 20;
     private static final int MAX_PAGE_KEYS = 5_000;
 
-    /** The extra time that the other members get once one has been fully read. */
+    /** The extra time allowed for the remaining members after all keys have been read from one member. */
     private static final Duration STRAGGLER_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
@@ -55,8 +55,8 @@ final class WriteVerifier {
     private record Seen(URI endpoint, Optional<ErrorKind> problem, List<Missing> missing) {}
 
     /**
-     * Verifies all members in parallel, within the verify deadline. Once one member has been fully
-     * read, the others get two more seconds.
+     * Verifies all members in parallel, within the verify deadline. After all keys have been read from one member,
+     * the remaining members have two more seconds to finish.
      */
     Outcome verify(List<AcknowledgedWrites.Promise> promises) throws InterruptedException {
         long began = clock.now();

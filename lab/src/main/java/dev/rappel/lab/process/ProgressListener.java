@@ -5,7 +5,7 @@ package dev.rappel.lab.process;
  * Implementations must be thread-safe.
  */
 public interface ProgressListener {
-    /** Shows nothing. */
+    /** A listener that ignores all progress. */
     ProgressListener SILENT = what -> new Step() {};
 
     /**

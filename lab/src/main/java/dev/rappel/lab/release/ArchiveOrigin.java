@@ -1,8 +1,8 @@
 package dev.rappel.lab.release;
 
 /**
- * Where an archive came from. This matters when a result must hold for the binaries that operators
- * run: a local build has the same sources but different bytes.
+ * The origin of an archive. The origin matters when a test result must apply to the official binaries, because a
+ * local build uses the same sources but is not byte-identical.
  *
  * @param kind the kind of source
  * @param from a human-readable source: a directory, URL, compiler or package
@@ -18,7 +18,7 @@ public record ArchiveOrigin(Kind kind, String from) {
         FOLDER("copied from"),
         /** Compiled on this machine from etcd's published Go modules. */
         BUILT("built from etcd's Go modules with"),
-        /** Debian's own build, patches included. */
+        /** Repacked from Debian's packages, which include Debian's patches. */
         DEBIAN("repacked from"),
         /** Added to the store manually. */
         BY_HAND("put into");

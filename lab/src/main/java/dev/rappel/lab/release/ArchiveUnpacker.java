@@ -51,7 +51,7 @@ record ArchiveUnpacker(Limits limits) {
                 count++;
                 totalBytes += entry.getSize();
                 if (count > limits.entries() || totalBytes > limits.allBytes()) {
-                    throw refused(archive, "it exceeds the size limits for an etcd release");
+                    throw refused(archive, "the archive exceeds the size limits for an etcd release");
                 }
                 extract(archive, tar, entry, into.resolve(entry.getName()));
             }

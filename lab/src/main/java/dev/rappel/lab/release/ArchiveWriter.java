@@ -26,9 +26,10 @@ final class ArchiveWriter {
     private ArchiveWriter() {}
 
     /**
+     * Writes the archive of a release.
+     *
      * @param binaries the binaries, keyed by their name in the archive
-     * @param readme the archive's {@code README.md}, which states that this is not an official
-     *     release
+     * @param readme the archive's {@code README.md}, which states that this is not an official release
      */
     static void write(ReleaseId id, Map<String, Path> binaries, String readme, Path archive) throws IOException {
         GzipParameters gzip = new GzipParameters();

@@ -23,7 +23,7 @@ record DirectoryReleaseSource(Path folder) implements ReleaseSource {
         if (!Files.isDirectory(folder)) {
             throw Failure.of(Failure.Kind.USAGE, "RAPPEL_RELEASES is not a directory")
                     .why(folder + (Files.exists(folder) ? " is a file" : " does not exist"))
-                    .help("set it to a directory of etcd archives or a mirror URL, or unset it");
+                    .help("set RAPPEL_RELEASES to a directory of etcd archives or a mirror URL, or unset it");
         }
         Optional<Path> archive = archive(folder, id);
         if (archive.isEmpty()) {

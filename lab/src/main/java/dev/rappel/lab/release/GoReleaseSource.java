@@ -23,7 +23,7 @@ import java.util.Map;
  * @param deadline the timeout for each {@code go} call
  */
 record GoReleaseSource(Duration deadline) implements ReleaseSource {
-    /** The versions that have a {@code go.mod} here, oldest first. */
+    /** The versions for which a {@code go.mod} is bundled as a resource, oldest first. */
     static final List<EtcdVersion> PINNED = List.of(
             new EtcdVersion(3, 5, 33),
             new EtcdVersion(3, 5, 36),
@@ -106,7 +106,10 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
         return args;
     }
 
-    /** {@code go build} names each binary after its directory, so etcd itself is "server". */
+    /**
+     * Returns the paths of the built binaries. {@code go build} names each binary after its directory, so the etcd
+     * binary is named "server".
+     */
     private static Map<String, Path> programs(Path out) {
         Map<String, Path> programs = new LinkedHashMap<>();
         BINARIES.forEach((name, directory) -> programs.put(name, out.resolve(directory)));

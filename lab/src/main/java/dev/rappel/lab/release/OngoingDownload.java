@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes a download to a file and tracks its size and the time of the last data. Written by the
- * HTTP client's threads and polled from another.
+ * Writes a download to a file and tracks its size and when data last arrived. The HTTP client's threads update this
+ * state while another thread polls it.
  */
 final class OngoingDownload implements AutoCloseable {
     private final Path path;
@@ -30,7 +30,7 @@ final class OngoingDownload implements AutoCloseable {
                 path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
     }
 
-    /** Writing to disk failed. */
+    /** Thrown when the download cannot be written to disk. */
     static final class NotWritten extends RuntimeException {
         private static final long serialVersionUID = 1L;
         final IOException error;
@@ -41,7 +41,7 @@ final class OngoingDownload implements AutoCloseable {
         }
     }
 
-    /** The response exceeded the size limit. */
+    /** Thrown when the response exceeds the size limit. */
     static final class TooLong extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

@@ -22,7 +22,7 @@ public record Release(
         return folder.resolve("etcdctl");
     }
 
-    /** The offline tool; releases before 3.5 have none. */
+    /** Returns the path of etcdutl, or empty for releases before 3.5, which do not include it. */
     public Optional<Path> etcdutl() {
         return Optional.of(folder.resolve("etcdutl")).filter(Files::exists);
     }

@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An exclusive lock, across processes and threads, for adding one release to a store. The kernel
- * releases it if the process dies. The lock file is never deleted, because that would be a race.
+ * An exclusive lock, across processes and threads, for adding one release to a store. The kernel releases the lock if
+ * the process dies. The lock file is never deleted, because deletion would race with other processes acquiring the
+ * lock.
  */
 final class ReleaseLock implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -45,7 +46,7 @@ final class ReleaseLock implements AutoCloseable {
                 step.now("another rappel (process " + holder(file) + ") is fetching it; waiting");
                 if (System.nanoTime() > limit) {
                     throw Failure.of(Failure.Kind.REFUSED, "timed out waiting for " + id)
-                            .why("process %s has been fetching it for more than %d s"
+                            .why("process %s has been fetching this release for more than %d s"
                                     .formatted(holder(file), timeout.toSeconds()))
                             .help("check or stop that process, then try again");
                 }

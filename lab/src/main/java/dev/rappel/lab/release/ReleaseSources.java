@@ -19,7 +19,8 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
     }
 
     /**
-     * Returns all sources in order: the user's, the official downloads, Go modules, Debian.
+     * Returns all sources in the order in which they are tried: the user's directory or mirror, the official
+     * downloads, Go modules and Debian's packages.
      *
      * @param etcd the base URL of the official downloads
      * @throws Failure USAGE if the user's source is neither a directory nor a mirror URL

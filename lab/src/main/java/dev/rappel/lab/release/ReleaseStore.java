@@ -24,7 +24,7 @@ import java.util.Optional;
  * <p>Safe for concurrent use by several processes: one fetches a release while the others wait.
  */
 public final class ReleaseStore {
-    /** The last 3.4 release, which a cluster can be downgraded to. */
+    /** The last 3.4 release, which is a supported downgrade target. */
     public static final EtcdVersion LAST_34 = new EtcdVersion(3, 4, 45);
 
     private final Path directory;
@@ -43,6 +43,8 @@ public final class ReleaseStore {
     }
 
     /**
+     * Creates a store with a custom URL for the official downloads.
+     *
      * @param etcd the base URL of the official downloads
      */
     ReleaseStore(Path folder, Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts) {
@@ -90,8 +92,8 @@ public final class ReleaseStore {
     }
 
     /**
-     * Returns the newest available 3.4: {@link #LAST_34}, or else Debian's 3.4.23, which is too old
-     * as a downgrade target for 3.5.
+     * Returns the newest available 3.4 release. Prefers {@link #LAST_34} and falls back to Debian's 3.4.23, which is
+     * too old to be a downgrade target for 3.5.
      */
     public Release newest34(ReleaseArch arch, ProgressListener progress) throws Failure, InterruptedException {
         Optional<Release> last = obtain(LAST_34, arch, progress);

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Lists the archives in a store directory, tolerating concurrent writers. */
 record ReleaseStoreListing(Path folder) {
-    /** The archives that the store would find, by version. */
+    /** Returns the archives that the store would use, sorted by version. */
     List<StoredArchive> all() throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();

@@ -3,13 +3,13 @@ package dev.rappel.lab.release;
 import java.time.Duration;
 
 /**
- * Timeouts for release sources. When one expires, the next source is tried.
+ * Timeouts for release sources. When a timeout expires, the next source is tried.
  *
- * @param connect for establishing a connection
- * @param answer for the start of the response, including DNS lookup and connecting
- * @param stall for the next byte of a download
- * @param build for the compiler or Debian's package tools
- * @param lock for another process that is fetching the same release
+ * @param connect the timeout for establishing a connection
+ * @param answer the timeout for the start of the response, including DNS lookup and connecting
+ * @param stall the maximum time without data during a download
+ * @param build the timeout for the compiler or Debian's package tools
+ * @param lock how long to wait for another process that is fetching the same release
  */
 public record ReleaseTimeouts(Duration connect, Duration answer, Duration stall, Duration build, Duration lock) {
     /** Returns defaults that suit a slow network and a small machine. */

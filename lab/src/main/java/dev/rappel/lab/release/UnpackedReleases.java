@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * archive is extracted only once and is never confused with another of the same version.
  */
 record UnpackedReleases(Path folder) {
-    /** The checksums of the extracted files, written last. */
+    /** The name of the file that lists the checksums of the extracted files. This file is written last. */
     private static final String CONTENT = "CONTENT";
 
     /** Whether the extracted copy exists and is unmodified. */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A temporary directory on the store's file system, deleted on close. Leftovers of a killed process
- * are removed by the next one that fetches the same release.
+ * A temporary directory on the store's file system, deleted on close. A directory left behind by a killed process is
+ * removed by the next process that fetches the same release.
  */
 final class WorkDirectory implements AutoCloseable {
     private final Path root;
