@@ -2,7 +2,7 @@ package dev.rappel.modules;
 
 import java.time.Duration;
 
-/** The time left of a wait. Prints as {@code (3/20s)} for progress messages. */
+/** Tracks the time remaining until a timeout. Formats as {@code (3/20s)} in progress messages. */
 public final class Countdown {
     private final long start = System.nanoTime();
     private final Duration limit;

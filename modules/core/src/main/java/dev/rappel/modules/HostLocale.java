@@ -2,7 +2,7 @@ package dev.rappel.modules;
 
 import java.util.Set;
 
-/** Gives users' commands the host's locale instead of the C locale of Rappel's own scripts. */
+/** Makes user-supplied commands run in the host's locale. Rappel's own scripts run in the C locale. */
 public final class HostLocale {
     /** Defines the shell function {@code use_host_locale}. */
     public static final String SCRIPT = ScriptFactory.text(HostLocale.class, "host-locale.sh");

@@ -62,7 +62,10 @@ public final class ScriptFactory {
         return NameValueParser.pairs(reply);
     }
 
-    /** Blocks a change that requires root; {@code what} completes the message "only root may …". */
+    /**
+     * Returns a blocked change for an operation that requires root. {@code what} completes the message "only root may
+     * …".
+     */
     public static <S> Change<S> onlyRoot(String what) {
         return new Change.Blocked<>("only root may " + what, "add `become: true` to the task");
     }

@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Creates, changes or removes a group. */
 public final class GroupModule implements Module<GroupArguments, GroupModule.Group> {
-    /** The end of the message "only root may …". */
+    /** The operation named in the error message "only root may …". */
     static final String ROOT = "change users and groups";
 
     /**
@@ -35,7 +35,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
      */
     public record Group(boolean root, Optional<Long> gid, String members, Optional<String> first) {}
 
-    /** The effect of an act that leaves the group in existence. */
+    /** Records that a planned action creates or modifies a group, so that later tasks can assume the group exists. */
     record GroupCreated(String name) implements Effect {}
 
     public static final ModuleSpec<GroupArguments> SPEC = ModuleSpec.of("group", GroupArguments.class, """
@@ -85,7 +85,9 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
                 Optional.ofNullable(output.get("first")));
     }
 
-    /** Tasks that assign files to a new group cannot be planned until it exists. */
+    /**
+     * Creating a group affects later tasks: those that assign files to the group cannot be planned until it exists.
+     */
     @Override
     public boolean changesAnything(ModuleCall<GroupArguments> call, List<Act> acts) {
         return acts.getFirst().kind() == Act.Kind.CREATE;
@@ -152,8 +154,8 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     }
 
     /**
-     * Deletes a new group only after services are rolled back, because a process started by a later
-     * task may still use it.
+     * Returns the rollback. A newly created group is deleted only after services are rolled back, because a process
+     * started by a later task may still use the group.
      */
     @Override
     public Undo undo(Group before, ModuleCall<GroupArguments> call, Change.Some<Group> change) {

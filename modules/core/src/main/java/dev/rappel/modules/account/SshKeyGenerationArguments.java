@@ -6,7 +6,7 @@ import dev.rappel.engine.value.ExampleValue;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Arguments of {@code user} for the user's own SSH key. */
+/** The arguments of {@code user} that control SSH key generation. */
 record SshKeyGenerationArguments(
         @Doc("Whether to generate an SSH key without a passphrase for the user. An existing key is kept.")
         @DefaultValue("false")
@@ -16,7 +16,7 @@ record SshKeyGenerationArguments(
         @Doc("The type of a new key.") @DefaultValue("rsa") @ExampleValue("ed25519")
         Type sshKeyType,
 
-        @Doc("The size of a new key in bits. Default: that of `ssh-keygen` for the type.") @ExampleValue("4096")
+        @Doc("The size of a new key in bits. Default: the `ssh-keygen` default for the key type.") @ExampleValue("4096")
         Optional<Integer> sshKeyBits,
 
         @Doc("The key file, relative to the home directory unless absolute. Default: `.ssh/id_TYPE`.")

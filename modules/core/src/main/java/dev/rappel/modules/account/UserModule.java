@@ -150,7 +150,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Accounts for groups that earlier tasks will create. */
+    /** Predicts the user's state, treating groups that earlier tasks will create as existing. */
     @Override
     public User predict(User observed, ModuleCall<UserArguments> call, List<Act> earlier) {
         Set<String> created = earlier.stream()
@@ -171,7 +171,10 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 observed.sharedGroup().filter(_ -> !created.contains(call.args().name())));
     }
 
-    /** Tasks that assign files to a new user cannot be planned until it exists. */
+    /**
+     * Creating a user affects later tasks: those that assign files to the user cannot be planned until the account
+     * exists.
+     */
     @Override
     public boolean changesAnything(ModuleCall<UserArguments> call, List<Act> acts) {
         return acts.getFirst().kind() == Act.Kind.CREATE;
@@ -310,8 +313,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     }
 
     /**
-     * Deletes a new user after the processes that later tasks started as that user have stopped.
-     * Restores a removed user as it was.
+     * Returns the rollback. A newly created user is deleted once the processes that later tasks started as that user
+     * have stopped. A removed user is recreated with the same attributes.
      */
     @Override
     public Undo undo(User before, ModuleCall<UserArguments> call, Change.Some<User> change) {

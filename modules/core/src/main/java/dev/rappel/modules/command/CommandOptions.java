@@ -28,8 +28,9 @@ public record CommandOptions(
         @Doc("A path or glob; if it does not exist, the command is skipped.") @ExampleValue("/srv/app/old.lock")
         Optional<String> removes,
 
-        @Doc("A read-only sh command; if it exits with status 0, the command is skipped. The task fails unless it"
-                + " exits with 0 after the command has run.")
+        @Doc("A read-only sh command that acts as a check. If the check exits with status 0, the command is"
+                + " skipped. The task fails if the check still returns a nonzero status after the command has"
+                + " run.")
         @ExampleValue("grep -q '^ready$' /run/app/state")
         Optional<String> unless,
 
@@ -49,8 +50,7 @@ public record CommandOptions(
         @ExampleValue("90s")
         Duration deadline,
 
-        @Doc("Whether the command is read-only. It then also runs during planning and never reports a change. A"
-                + " status that is not in `ok` fails the task.")
+        @Doc("Whether the command is read-only. If true, then the command also runs during planning and never reports a change. An exit status that is not listed in `ok` fails the task.")
         @DefaultValue("false")
         boolean readOnly,
 
@@ -108,7 +108,7 @@ public record CommandOptions(
         return disrupts.equals(Optional.of(WHOLE_HOST));
     }
 
-    /** The disruption that the playbook declares for the command. */
+    /** Returns the service or host interruption declared in {@code disrupts}, if any. */
     Optional<Disruption> disruption() {
         return disrupts.map(name -> new Disruption(
                 disruptsHost() ? new Disruption.WholeHost() : new Disruption.Unit(UnitName.withType(name)),

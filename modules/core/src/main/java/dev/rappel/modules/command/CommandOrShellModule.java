@@ -30,10 +30,10 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int MAX_OUTPUT_LINES = 20;
 
-    /** A shell reports a command killed by a signal with this status plus the signal number. */
+    /** The offset that a shell adds to the signal number to form the exit status of a killed command. */
     private static final int SIGNAL_STATUS_BASE = 128;
 
-    /** Marks an act that may or may not remove the path in {@code removes}. */
+    /** Marks a planned command that is not guaranteed to delete the path named in {@code removes}. */
     private record PossibleRemoval() implements Effect {}
 
     @Override
@@ -83,7 +83,10 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
         return new CommandState(need, observed.ran());
     }
 
-    /** {@code unless} is an arbitrary command too, so it may depend on any host state. */
+    /**
+     * Whether the task may depend on arbitrary host state, as it does when {@code unless} runs a user-supplied
+     * command.
+     */
     @Override
     public boolean seesAnything(ModuleCall<A> call) {
         return call.args().options().readOnly()
@@ -212,9 +215,9 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
     }
 
     /**
-     * Runs a command that may reboot the host. {@code systemctl reboot} returns while services
-     * still run, so without waiting the next host would be interrupted before this one has gone
-     * down.
+     * Runs a command that may reboot the host, and waits for the reboot to finish. {@code systemctl reboot} returns
+     * while services are still running, so without the wait the rollout would disrupt the next host before the
+     * current host is down.
      */
     private Ran runAndAwaitReboot(HostAccess host, ModuleCall<A> call) throws Failure, InterruptedException {
         CommandOptions options = call.args().options();

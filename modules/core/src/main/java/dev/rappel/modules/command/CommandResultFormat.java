@@ -47,7 +47,7 @@ final class CommandResultFormat {
         return open instanceof Value.Scalar scalar ? scalar.written() : "";
     }
 
-    /** The value of the task's {@code register}. */
+    /** Returns the result that the task's {@code register} variable receives. */
     static Value.MapValue full(Ran ran) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>(write(ran).fields());
         fields.put("stdout_lines", lines(ran.out()));

@@ -16,9 +16,9 @@ final class CommandScript {
     private CommandScript() {}
 
     /**
-     * $1 working directory, $2 creates, $3 removes, $4 unless. With an empty IFS an unquoted glob
-     * is expanded but not split. {@code unless} never appears on a command line, because it may
-     * contain a secret.
+     * Checks whether the command needs to run. Parameters: $1 working directory, $2 creates, $3 removes, $4 unless.
+     * IFS is empty so that an unquoted glob is expanded without word splitting. {@code unless} never appears on a
+     * command line, because it may contain a secret.
      */
     private static final String NEEDED = """
         folder=$1 creates=$2 removes=$3 unless=$4
@@ -49,8 +49,8 @@ final class CommandScript {
         """;
 
     /**
-     * $1 working directory, $2 whether there is input, $3 input, then the command. The input gets a
-     * final newline, which line-oriented programs need.
+     * Runs the command. Parameters: $1 working directory, $2 whether there is standard input, $3 the input, then the
+     * command. A final newline is appended to the input, because line-oriented programs require one.
      */
     private static final String RUN = """
         case $1 in

@@ -11,10 +11,10 @@ import java.util.Optional;
 public record CommandState(Need need, Optional<Ran> ran) {
     /** Whether a command needs to run. */
     sealed interface Need {
-        /** No condition skips the command. */
+        /** The command must run, because no skip condition applies. */
         record Yes() implements Need {}
 
-        /** A condition on the host skips the command. */
+        /** The command is skipped because of {@code creates}, {@code removes} or {@code unless}. */
         record No(String why) implements Need {}
 
         /** The working directory does not exist. */

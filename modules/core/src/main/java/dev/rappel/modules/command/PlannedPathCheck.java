@@ -4,12 +4,12 @@ import dev.rappel.engine.module.Act;
 import java.util.List;
 import java.util.Optional;
 
-/** Predicts how planned acts affect a path that a command's condition depends on. */
+/** Predicts whether the path in {@code creates} or {@code removes} will exist after earlier tasks have run. */
 final class PlannedPathCheck {
     private PlannedPathCheck() {}
 
     /**
-     * Returns whether the path will exist, or empty if no act affects it. Globs are not expanded,
+     * Returns whether the path will exist, or empty if no planned action affects the path. Globs are not expanded,
      * because their future matches are unknown.
      */
     static Optional<Boolean> willExist(String path, List<Act> earlier) {

@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that conditions are true. The engine evaluates them, and the results are this module's
- * state.
+ * Checks that conditions are true. The engine evaluates the conditions, and this module only inspects the results.
  */
 public final class AssertModule implements ReadOnlyModule<AssertArguments, AssertModule.Verdicts> {
     /** The evaluated conditions, in the order the task lists them. */

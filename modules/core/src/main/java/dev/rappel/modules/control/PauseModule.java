@@ -67,8 +67,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     }
 
     /**
-     * Prompts the operator. Without a terminal, waits out the duration as if the prompt were
-     * unanswered.
+     * Prompts the operator. If there is no terminal, sleeps for the configured duration as if nobody had answered.
      */
     private static String ask(HostAccess host, PauseArguments args) throws Failure, InterruptedException {
         try {

@@ -105,7 +105,7 @@ public record FileArguments(
         DIRECTORY,
         /** A symbolic link. */
         LINK,
-        /** The path does not exist. */
+        /** No entry. An existing path is removed. */
         ABSENT
     }
 

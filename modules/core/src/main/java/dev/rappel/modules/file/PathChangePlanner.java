@@ -67,7 +67,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         return some(act, state.at(new PathEntry.Absent()));
     }
 
-    /** Summarizes an entry for the details of an act. */
+    /** Summarizes a file system entry for the details of a planned action. */
     private static String summary(PathEntry entry) {
         return switch (entry) {
             case PathEntry.Absent _ -> "absent";
@@ -112,7 +112,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         };
     }
 
-    /** Whether the task sets permissions regardless of the entry's type. */
+    /** Whether the task sets permissions on any existing path, including a directory. */
     private boolean allowsDirectory() {
         return args.state().isEmpty() || args.kind() == FileArguments.State.TOUCH;
     }
@@ -256,7 +256,9 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 state.at(state.at().with(then)).settled());
     }
 
-    /** Names the link target whose permissions change, if the path is a link. */
+    /**
+     * Returns a message suffix that names the link target whose permissions change, if the path is a symbolic link.
+     */
     private String describeLinkTarget(PathState state) {
         return state.place()
                 .filter(place -> !place.equals(path))

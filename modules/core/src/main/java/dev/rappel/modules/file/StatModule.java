@@ -148,7 +148,10 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                         && earlier.stream().noneMatch(StatModule::mayDoAnything));
     }
 
-    /** Whether the act's effect is unknown, as for a command, a service or an archive. */
+    /**
+     * Whether the effects of a planned action are unpredictable, as when it runs a command, starts a service or
+     * extracts an archive.
+     */
     private static boolean mayDoAnything(Act act) {
         return act.kind().changes()
                 && act.effects().isEmpty()

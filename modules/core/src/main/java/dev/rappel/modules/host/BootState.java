@@ -22,13 +22,13 @@ import java.util.TreeMap;
 public record BootState(String id, boolean root, String system, List<String> needs, SequencedMap<String, Unit> units) {
 
     /**
-     * A service or a mount.
+     * A service or mount unit.
      *
      * @param active systemd's ActiveState
-     * @param runs whether it has a process, or is mounted
-     * @param enabled whether it starts at boot
-     * @param triggered whether a socket, timer or similar unit starts it on demand
-     * @param manual whether it is only ever started manually
+     * @param runs whether the service has a process, or the file system is mounted
+     * @param enabled whether the unit starts at boot
+     * @param triggered whether a socket, timer or similar unit starts this unit on demand
+     * @param manual whether the unit is only ever started manually
      */
     public record Unit(String active, boolean runs, boolean enabled, boolean triggered, boolean manual) {
         private static Unit of(Map<String, String> properties) {
@@ -45,7 +45,7 @@ public record BootState(String id, boolean root, String system, List<String> nee
                     file.matches("disabled|generated") && !triggered && !wanted);
         }
 
-        /** Whether it is active, or inactive but started on demand. */
+        /** Whether the unit is active, or is inactive but can be started on demand. */
         private boolean isUp() {
             return active.matches("active|reloading") || (triggered && active.equals("inactive"));
         }
@@ -130,7 +130,7 @@ public record BootState(String id, boolean root, String system, List<String> nee
         return system.isEmpty() || system.matches("initializing|starting|unknown|offline");
     }
 
-    /** Returns the running units that nothing will start after a reboot. */
+    /** Returns the running units that will not start automatically after a reboot. */
     List<String> manual() {
         return units.entrySet().stream()
                 .filter(unit -> unit.getValue().runs() && unit.getValue().manual())

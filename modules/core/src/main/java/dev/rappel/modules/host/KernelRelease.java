@@ -43,7 +43,7 @@ record KernelRelease(String name, String version, String flavor) {
                 : new KernelRelease(name, name, "");
     }
 
-    /** Returns the newest installed kernel of this flavor, unless it is this one. */
+    /** Returns the newest installed kernel of the same flavor, or empty if this release is already the newest. */
     Optional<String> replacement(List<String> installed) {
         return installed.stream()
                 .map(KernelRelease::parse)
@@ -58,8 +58,8 @@ record KernelRelease(String name, String version, String flavor) {
     }
 
     /**
-     * As in rpm, a numeric segment is newer than an alphabetic one: {@code 553.16.el8} follows
-     * {@code 553.el8}.
+     * Compares two version segments. As in rpm, a numeric segment is newer than an alphabetic one, so {@code
+     * 553.16.el8} is newer than {@code 553.el8}.
      */
     private static int compareSegments(String one, String other) {
         boolean oneIsNumber = Character.isDigit(one.charAt(0));

@@ -11,8 +11,8 @@ public final class PossibleReboot {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * The consecutive polls that must find the host running, because logind starts the shutdown
-     * only after replying.
+     * The number of consecutive polls that must find the host running before concluding that it is not rebooting. One
+     * poll is not enough, because logind starts the shutdown only after replying to the request.
      */
     private static final int QUIET_POLLS = 3;
 
@@ -30,7 +30,7 @@ public final class PossibleReboot {
         this.timeout = timeout;
     }
 
-    /** Records the current boot; call it before the command. */
+    /** Records the host's current boot ID. Must be called before the command runs. */
     public static PossibleReboot on(HostAccess host, Duration timeout) throws Failure, InterruptedException {
         return new PossibleReboot(host, RebootModule.readBootState(host, false), isScheduled(host), timeout);
     }
@@ -73,7 +73,7 @@ public final class PossibleReboot {
 
     private Optional<String> pendingShutdown(BootState now) throws Failure, InterruptedException {
         if (now.system().equals("stopping")) {
-            return Optional.of("it is shutting down");
+            return Optional.of("the host is shutting down");
         }
         return !scheduledBefore && isScheduled(host)
                 ? Optional.of("a shutdown is scheduled; `shutdown -c` cancels it")

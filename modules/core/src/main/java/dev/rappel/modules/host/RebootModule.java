@@ -27,8 +27,8 @@ import java.util.Set;
 /** Reboots a host and waits until its services are running again. */
 public final class RebootModule implements Module<RebootArguments, BootState> {
     /**
-     * A reboot leaves nothing to restore, but this no-op step requires the host to respond, so that
-     * an unreachable host does not count as rolled back.
+     * The rollback of a reboot. There is nothing to restore, but this no-op step fails on an unreachable host, so
+     * that such a host is not reported as rolled back.
      */
     public static final Undo UNDO = new Undo.Steps(List.of(), List.of(ScriptFactory.step(":")));
 
@@ -76,7 +76,10 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
         return ScriptFactory.reading(BootState.SCRIPT, Boolean.toString(needed));
     }
 
-    /** Whether changed packages need a reboot is known only after they are installed. */
+    /**
+     * Assumes that a reboot is needed if earlier tasks change packages, because the actual need is known only after
+     * the packages are installed.
+     */
     @Override
     public BootState predict(BootState observed, ModuleCall<RebootArguments> call, List<Act> earlier) {
         return earlier.stream()

@@ -27,11 +27,11 @@ final class RebootWatch {
     private final Countdown time;
 
     /**
-     * Starts the timeout.
+     * Creates the watcher and starts its timer.
      *
      * @param before the boot state before the reboot
      * @param timeout the total time limit
-     * @param timeoutArgument the name of the task argument that sets it
+     * @param timeoutArgument the name of the task argument that sets the time limit
      */
     RebootWatch(HostAccess host, BootState before, Duration timeout, String timeoutArgument) {
         this.timeoutArgument = timeoutArgument;
@@ -47,7 +47,7 @@ final class RebootWatch {
 
     /** Waits until the host has rebooted and everything that ran before is running again. */
     void awaitBoot() throws Failure, InterruptedException {
-        String status = "it is shutting down";
+        String status = "the host is shutting down";
         while (!time.isOver()) {
             pause("rebooting", status);
             BootState now;
@@ -61,7 +61,7 @@ final class RebootWatch {
                 if (!now.system().equals("stopping") && elapsed().compareTo(SHUTDOWN_START_TIMEOUT) > 0) {
                     throw Failure.of(Failure.Kind.FAILED, host.name() + " did not reboot")
                             .why("the reboot was requested, but the shutdown has not begun")
-                            .help("check what blocks it: systemctl list-jobs; systemd-inhibit --list");
+                            .help("check what is blocking the shutdown: systemctl list-jobs; systemd-inhibit --list");
                 }
                 continue;
             }
@@ -125,8 +125,8 @@ final class RebootWatch {
     }
 
     /**
-     * Describes a failure during the reboot, when any error is expected. Rethrows if another run
-     * holds the host's lock, which waiting will not fix.
+     * Returns a status message for an error that occurred during the reboot, when errors are expected. Rethrows the
+     * error if another run holds the host's lock, because waiting will not fix that.
      */
     static String describeOutage(Failure away) throws Failure {
         if (away.kind() == Failure.Kind.LOCKED) {

@@ -11,7 +11,7 @@ public record SysctlArguments(
         @Doc("The kernel parameter.") @ExampleValue("vm.swappiness")
         String name,
 
-        @Doc("Its value; required unless `state` is `absent`.") @ExampleValue("10")
+        @Doc("The parameter's value; required unless `state` is `absent`.") @ExampleValue("10")
         Optional<String> value,
 
         @Doc("`present`: the file sets the parameter to this value. `absent`: the file does not set it; the running"

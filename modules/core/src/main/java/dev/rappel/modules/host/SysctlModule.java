@@ -61,10 +61,10 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                     "value", ValueType.Simple.TEXT, "The running kernel's value; empty if it has no such parameter."));
 
     /**
-     * Reads a parameter. $1 name, $2 file or empty. Since version 207 systemd reads only sysctl.d;
-     * Debian up to 12, RHEL and SUSE link the old file from there. As in sysctl(8), dots and
-     * slashes are swapped if the first separator is a dot: {@code net.ipv4.conf.eth0/5.forwarding}.
-     * In a container {@code /proc/sys} may be read-only even for root.
+     * Reads a kernel parameter. $1 name, $2 file or empty. Since version 207, systemd reads only sysctl.d, but Debian
+     * up to 12, RHEL and SUSE have a link in sysctl.d to {@code /etc/sysctl.conf}. As in sysctl(8), dots and slashes
+     * are swapped if the first separator is a dot, as in {@code net.ipv4.conf.eth0/5.forwarding}. In a container
+     * {@code /proc/sys} may be read-only even for root.
      */
     private static final String OBSERVE = """
         # A setting of the kernel
@@ -142,7 +142,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                 output.getOrDefault("me", "").equals("0"));
     }
 
-    /** Earlier tasks may set other parameters in the same file. */
+    /** Applies the edits of earlier tasks, which may set other parameters in the same file. */
     @Override
     public Setting predict(Setting observed, ModuleCall<SysctlArguments> call, List<Act> earlier) {
         return earlier.stream()

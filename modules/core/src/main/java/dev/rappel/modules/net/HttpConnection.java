@@ -56,9 +56,9 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     /**
-     * Creates a connection that is opened by its first request.
+     * Creates a connection that is opened lazily, on the first request.
      *
-     * @param onClose runs when this is closed
+     * @param onClose runs when the connection is closed
      */
     public HttpConnection(NettyBridge bridge, Server server, Failures failures, Runnable onClose) {
         this.bridge = bridge;
@@ -129,7 +129,7 @@ public final class HttpConnection implements AutoCloseable {
         onClose.run();
     }
 
-    /** One connection, opened by its first request. */
+    /** A single underlying connection, opened lazily on the first request. */
     private final class Link {
         private final Optional<SslContext> tls;
         private final CompletableFuture<ByteChannel> raw = new CompletableFuture<>();
@@ -166,7 +166,10 @@ public final class HttpConnection implements AutoCloseable {
             return engine;
         }
 
-        /** Never blocks. A connection that is still being opened is closed once it is open. */
+        /**
+         * Closes the connection without blocking. If a connection attempt is in progress, the connection is closed as
+         * soon as the attempt completes.
+         */
         void close() {
             bridge.connections.remove(closer);
             var _ = raw.thenAcceptAsync(NettyBridge::end, Thread::startVirtualThread);

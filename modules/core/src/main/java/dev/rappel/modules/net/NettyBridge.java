@@ -53,7 +53,7 @@ public final class NettyBridge implements AutoCloseable {
     private final Dial dial;
     private final Channel server;
 
-    /** For each open connection, the action that closes it. */
+    /** The close callbacks of the open connections. */
     final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
     /**

@@ -40,7 +40,7 @@ public record PackageArguments(
         Optional<Boolean> installRecommends,
 
         @Doc("With `state: absent`, whether to also delete configuration files, including those of packages removed"
-                + " earlier. Only apt keeps them otherwise.")
+                + " earlier. This matters only for apt, which keeps configuration files by default.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean purge,
@@ -96,7 +96,10 @@ public record PackageArguments(
         }
     }
 
-    /** The age in seconds at which the package lists are refreshed; empty for never. */
+    /**
+     * Returns the age in seconds after which the package lists are refreshed, or an empty string if they are never
+     * refreshed.
+     */
     String staleAfter() {
         return cacheValidTime.map(age -> Integer.toString(age)).orElse(updateCache ? "0" : "");
     }
@@ -106,10 +109,10 @@ public record PackageArguments(
     }
 
     /**
-     * Returns the version that a package should have after this task; empty if it should be absent.
+     * Returns the version that a package should have after this task, or empty if it should be absent.
      *
-     * @param there the change that earlier tasks make to it
-     * @param own the change that this task would make without them
+     * @param there the change that earlier tasks make to the package
+     * @param own the change that this task would make if the earlier tasks did not run
      */
     Optional<String> wanted(PackagePlan.Changed there, Optional<PackagePlan.Changed> own) {
         Optional<String> version = name.stream()

@@ -62,7 +62,7 @@ public record PackagePlan(
         }
     }
 
-    /** Returns the changes that remain for {@code args} after those of earlier tasks. */
+    /** Returns the changes that this task still has to make once the changes of earlier tasks are applied. */
     PackagePlan after(List<Changed> earlier, PackageArguments args) {
         Map<String, Changed> made = new LinkedHashMap<>();
         for (Changed one : earlier) {
@@ -90,16 +90,25 @@ public record PackagePlan(
                 root, left.values().stream().flatMap(List::stream).toList(), sources, configured, stale, units);
     }
 
-    /** apt-get -s: {@code Inst curl [7.88.1-10] (7.88.1-10+deb12u5 Debian:12.5/stable [amd64])}. */
+    /**
+     * Matches a line of {@code apt-get -s}, such as {@code Inst curl [7.88.1-10] (7.88.1-10+deb12u5
+     * Debian:12.5/stable [amd64])}.
+     */
     private static final Pattern APT = Pattern.compile("(Inst|Remv|Purg) (\\S+)(?: \\[([^]]+)])?(?: \\((\\S+) .*)?.*");
 
-    /** apt-cache madison and our format for dnf: {@code curl | 7.88.1-10 | http://…}. */
+    /**
+     * Matches a line of {@code apt-cache madison}, such as {@code curl | 7.88.1-10 | http://…}. Rappel's dnf query
+     * uses the same format.
+     */
     private static final Pattern AVAILABLE = Pattern.compile("\\s*(\\S+)\\s+\\|\\s+(\\S+)(?:\\s+\\|.*)?");
 
     /** A line of dnf's table: name, architecture, version, repository. */
     private static final Pattern TABLE = Pattern.compile(" (\\S+)\\s+(\\S+)\\s+(\\S+)\\s+\\S+.*");
 
-    /** The line below a row: {@code name.arch version}; dnf 5 has the columns of a row. */
+    /**
+     * Matches the line in dnf's table that names a replaced package, as {@code name.arch version}. dnf 5 prints this
+     * line with the same columns as a regular row.
+     */
     private static final Pattern REPLACING =
             Pattern.compile(" {2,}replacing\\s+(?:(\\S+)\\.\\w+ (\\S+)\\s*|(\\S+)\\s+\\S+\\s+(\\S+).*)");
 
@@ -284,8 +293,8 @@ public record PackagePlan(
     }
 
     /**
-     * Returns the attributes of each {@code solvable} element, plus its parent element as {@code
-     * in}.
+     * Returns the attributes of each {@code solvable} element in zypper's XML output. The name of the parent element
+     * is added under the key {@code in}.
      */
     private static List<Map<String, String>> solvables(String xml) {
         List<Map<String, String>> found = new ArrayList<>();

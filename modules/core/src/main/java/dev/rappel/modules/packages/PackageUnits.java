@@ -40,7 +40,7 @@ public record PackageUnits(Map<String, Set<String>> owned, Set<String> active) {
         return new PackageUnits(owned, active);
     }
 
-    /** Applies the starts and stops of earlier tasks. */
+    /** Returns a copy that reflects the services that earlier tasks start and stop. */
     PackageUnits after(List<Act> earlier) {
         Set<String> predicted = new HashSet<>(active);
         earlier.stream().flatMap(act -> act.effects(PlannedUnitState.class)).forEachOrdered(planned -> {

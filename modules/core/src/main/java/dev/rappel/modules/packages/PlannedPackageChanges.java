@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The effect of changing packages, after which the host may need a reboot and services a restart.
+ * Records that a planned action changes packages. Afterwards the host may need to be rebooted, and services may need
+ * to be restarted.
  */
 public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implements Effect {
     public PlannedPackageChanges {

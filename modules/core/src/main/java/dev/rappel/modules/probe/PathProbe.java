@@ -17,14 +17,14 @@ final class PathProbe {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
     /**
-     * The number of polls per script run, about one second's worth, so that progress can be
-     * reported in between.
+     * The number of polls per script invocation. Limits an invocation to about one second, so that progress can be
+     * reported between invocations.
      */
     static final int MAX_POLLS = 20;
 
     /**
-     * Polls a path. $1 path, $2 whether the content matters, $3 the previous stamp, $4 the maximum
-     * number of polls.
+     * Polls a path. $1 path, $2 whether the content matters, $3 the file's fingerprint from the previous poll, $4 the
+     * maximum number of polls.
      */
     private static final String SCRIPT = """
         i=0
@@ -53,8 +53,8 @@ final class PathProbe {
     private PathProbe() {}
 
     /**
-     * Returns a script that polls until the file's stamp differs from {@code before}, at most
-     * {@code polls} times.
+     * Returns a script that polls until the file's fingerprint differs from {@code before}, at most {@code polls}
+     * times.
      */
     static Script script(WaitForArguments args, String before, int polls) {
         return Script.of(

@@ -52,7 +52,7 @@ public record UriResult(int status, Value.MapValue result, Optional<String> trou
     }
 
     /**
-     * Restores the result of the request that this task already sent, so that it is not repeated.
+     * Reconstructs the result of a request that this task has already sent, so that the request is not sent again.
      */
     static UriResult given(Value.MapValue result) {
         long status = result.fields().get("status") instanceof Value.Int whole ? whole.number() : -1;

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** Waits for a port to open or close, or for a file to appear or disappear. */
 public final class WaitForModule implements ReadOnlyModule<WaitForArguments, WaitForModule.Waited> {
-    /** Including the round trip to the host, gives about 20 polls per second. */
+    /** The delay between polls. With the round trip to the host, this yields about 20 polls per second. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
 
     /**

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Handles a task with {@code daemon_reload} and no unit, whose state is that of systemd itself. */
+/**
+ * Handles a task that sets {@code daemon_reload} without naming a unit. Such a task acts on the systemd manager
+ * itself.
+ */
 final class DaemonReload {
     /** The paths that systemd and its standard generators read. */
     private static final List<String> SOURCES = List.of(
@@ -54,8 +57,8 @@ final class DaemonReload {
     }
 
     /**
-     * Reloads even if no known source changed, since a generator can read any file, but does not
-     * report that as a change.
+     * Always plans a daemon-reload, because a generator can read any file. The reload is reported as a change only if
+     * one of the files that systemd is known to read has changed.
      */
     static Change<UnitState> diff(UnitState state, ModuleCall<SystemdArguments> call) {
         if (!call.args().daemonReload() || call.done().isPresent()) {

@@ -10,9 +10,9 @@ public final class DependentUnits {
     private DependentUnits() {}
 
     /**
-     * {@code dependents UNIT} prints the active units that are transitively stopped or restarted
-     * with that unit, one per line with the binding directive, such as {@code web.service
-     * Requires=}. {@code requiring UNIT} prints only the names.
+     * Defines two shell functions. {@code dependents UNIT} prints the active units that are transitively stopped or
+     * restarted with UNIT. Each line holds a unit and the directive that creates the dependency, such as {@code
+     * web.service Requires=}. {@code requiring UNIT} prints only the names.
      */
     // The dependencies that propagate a stop are listed in systemd's unit-dependency-atom.c; before
     // v249
@@ -56,8 +56,8 @@ public final class DependentUnits {
         """;
 
     /**
-     * Returns the suffix for "restart" or "stop" that lists the affected units; empty if there are
-     * none.
+     * Returns a suffix for the plan's "restart" or "stop" line that lists the dependent units, or an empty string if
+     * there are none.
      *
      * @param dependents lines as printed by {@code dependents}
      */

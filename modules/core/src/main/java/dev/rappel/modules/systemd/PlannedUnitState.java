@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state in which an act leaves a unit, for the predictions of later tasks of any module.
+ * Records whether a unit is running after a planned action, so that later tasks of any module can predict the unit's
+ * state.
  *
  * @param unit the unit's primary name
- * @param running true if the act starts a new process from the files on disk, false if it stops the
- *     unit
+ * @param running true if the action starts a new process from the files on disk, false if it stops the unit
  */
 public record PlannedUnitState(String unit, boolean running) implements Effect {
     /** Returns whether the unit runs after these acts; empty if none of them starts or stops it. */

@@ -3,8 +3,8 @@ package dev.rappel.modules.systemd;
 import java.util.List;
 
 /**
- * Builds the hint for a unit that hit its start rate limit. systemd refuses manual starts too until
- * the counter is reset; tasks reset it automatically.
+ * Builds the hint for a unit that hit its start rate limit. Until the counter is reset, systemd also refuses manual
+ * starts. Rappel's tasks reset the counter automatically.
  */
 public final class StartLimitHelp {
     private StartLimitHelp() {}

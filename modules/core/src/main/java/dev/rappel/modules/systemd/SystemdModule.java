@@ -62,8 +62,8 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     /**
-     * Applies earlier acts. Changing a file that the process was started from marks the process as
-     * outdated.
+     * Predicts the unit's state after earlier tasks. If they change a file that the unit's process was started from,
+     * the process is marked as outdated.
      */
     @Override
     public UnitState predict(UnitState observed, ModuleCall<SystemdArguments> call, List<Act> earlier) {
@@ -134,8 +134,8 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     /**
-     * A service may create files at startup, and starts or stops other units through its
-     * dependencies.
+     * Starting a service can have arbitrary side effects, because it may create files and start or stop other units
+     * through its dependencies.
      */
     @Override
     public boolean changesAnything(ModuleCall<SystemdArguments> call, List<Act> acts) {
@@ -190,9 +190,9 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     /**
-     * Identifies what is running: the main PID, or the InvocationID for a unit without a main
-     * process, such as an init script. A socket- or timer-activated service may exit when idle and
-     * return with a new PID, so for those only a failure counts.
+     * Returns an identifier of the running instance, which is the main PID, or the InvocationID for a unit without a
+     * main process, such as an init script. A socket- or timer-activated service may exit when idle and restart with
+     * a new PID, so for such a service the identifier changes only on failure.
      */
     @Override
     public Optional<String> process(UnitState state, ModuleCall<SystemdArguments> call) {
@@ -214,7 +214,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                                 state.unit() + " " + id.substring(0, INVOCATION_ID_DIGITS) + failedDependents(state)));
     }
 
-    /** Lists the failed dependents, which do the actual work of a unit that only groups others. */
+    /** Lists the unit's failed dependents. If a unit only groups other units, its dependents do the actual work. */
     private static String failedDependents(UnitState state) {
         String fallen = state.get("fallen");
         return fallen.isEmpty() ? "" : " without " + fallen;

@@ -27,7 +27,7 @@ public final class SystemdSpec {
         new DeclaredOutput("sub_state", ValueType.Simple.TEXT, "systemd's SubState."),
         new DeclaredOutput("main_pid", ValueType.Simple.WHOLE, "The PID of the main process; 0 if there is none."),
         new DeclaredOutput("enabled", ValueType.Simple.BOOL, "Whether the unit starts at boot."),
-        new DeclaredOutput("restarted", ValueType.Simple.BOOL, "Whether this task restarted it."),
+        new DeclaredOutput("restarted", ValueType.Simple.BOOL, "Whether this task restarted the unit."),
         new DeclaredOutput(
                 "status", status(), "The unit's systemd properties: `" + String.join("`, `", PROPERTIES) + "`.")
     };

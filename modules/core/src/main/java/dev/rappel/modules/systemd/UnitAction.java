@@ -4,7 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Effect;
 import java.util.Optional;
 
-/** A {@code systemctl} action on a unit, or a daemon-reload on its behalf. */
+/** A {@code systemctl} action on a unit, or a daemon-reload that the unit requires. */
 enum UnitAction implements Effect {
     START("start"),
     RESTART("restart"),
@@ -27,7 +27,7 @@ enum UnitAction implements Effect {
         return word;
     }
 
-    /** Returns the action of an act; empty if the act writes a drop-in. */
+    /** Returns the {@code systemctl} action that the given {@code Act} performs, or empty if it writes a drop-in. */
     static Optional<UnitAction> of(Act act) {
         return act.effects(UnitAction.class).findFirst();
     }

@@ -24,13 +24,13 @@ final class UnitChangePlanner {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String ADMIN_UNIT_DIRECTORY = "/etc/systemd/system/";
 
-    /** The property of a socket unit that names its active service. */
+    /** The key of the property that holds the name of a socket unit's running service. */
     static final String SERVED = "served";
 
-    /** The property with systemd's errors about the unit's files, separated by {@code |}. */
+    /** The key of the property that holds systemd's errors about the unit's files, separated by {@code |}. */
     private static final String BAD = "bad";
 
-    /** The act result field that records that this task stopped the unit. */
+    /** The name of the result field that is set when this task has stopped the unit. */
     static final String STOPPED = "stopped";
 
     private UnitChangePlanner() {}
@@ -214,7 +214,7 @@ final class UnitChangePlanner {
         return UnitAction.of(act).filter(UnitAction::isAboutProcess).isPresent();
     }
 
-    /** Returns the state after one of this module's acts. */
+    /** Returns the unit's state after an action planned by this module. */
     static UnitState after(UnitState state, Act act) {
         return UnitAction.of(act).map(verb -> after(state, verb)).orElse(state);
     }

@@ -8,17 +8,18 @@ final class UnitQuery {
     private UnitQuery() {}
 
     /**
-     * Shared shell functions. $1 unit; READS lists the service's own files, one per line.
+     * Shared shell functions. $1 is the unit, and READS lists the files from the task's {@code reads} argument, one
+     * per line.
      *
-     * <p>{@code load} reads the systemd properties and sets {@code files} to the files that the
-     * unit is started from, including missing ones. {@code reload} is {@code yes} if the unit needs
-     * a daemon-reload, and {@code triggered} if only a unit that it triggers does.
+     * <p>{@code load} reads the systemd properties and sets {@code files} to the files that the unit is started from,
+     * including missing ones. {@code reload} is {@code yes} if the unit needs a daemon-reload, and {@code triggered}
+     * if only a unit that it triggers needs one.
      *
-     * <p>The files that a process was started from are recorded under {@code /run/rappel/units}
-     * with its InvocationID; without a record, file timestamps are used. A {@code stamp} (ctime,
-     * device, inode and size) shows that a file is unchanged since it was hashed. The record has
-     * three parts: the InvocationID with a hash of all contents, the stamps, and after a separator
-     * line each stamp with its file's hash.
+     * <p>The files that a process was started from are recorded under {@code /run/rappel/units} with the unit's
+     * InvocationID. If there is no record, file timestamps are used instead. A {@code stamp} is a file's ctime,
+     * device, inode and size, and is used to detect whether the file has changed since it was hashed. The record
+     * contains the InvocationID with a hash of all file contents, then the stamps, then a separator line, and finally
+     * each stamp with its file's hash.
      */
     static final String COMMON = UnreadUnitFiles.SCRIPT + """
         u=$1

@@ -26,7 +26,10 @@ final class UnitReload {
         return call.done().filter(done -> done.fields().containsKey(RELOADED)).isPresent();
     }
 
-    /** A reload counts as a disruption because it can kill the process: etcd exits on SIGHUP. */
+    /**
+     * Returns the reload action. A reload counts as a disruption because it can kill the process. For example, etcd
+     * exits on SIGHUP.
+     */
     static Act act(UnitState state, SystemdArguments args) {
         return Act.quiet(Act.Kind.INTERRUPT, state.unit(), UnitAction.RELOAD.word(), step(state, args, "reload"))
                 .declaring(List.of(

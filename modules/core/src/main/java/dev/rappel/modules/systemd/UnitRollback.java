@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rolls back a unit: its files immediately, and its process once all files on the host are
- * restored.
+ * Rolls back the changes to a unit. The unit's files are restored immediately, and its run state is restored after
+ * all other files on the host.
  */
 final class UnitRollback {
     /**
-     * The minimum start timeout. A slow service is slow during rollback too, and systemd enforces
-     * its own limit.
+     * The minimum time to wait for a unit to start during rollback. The value is generous because some services start
+     * slowly and systemd enforces its own limit anyway.
      */
     private static final Duration MIN_START_TIMEOUT = Duration.ofMinutes(10);
 

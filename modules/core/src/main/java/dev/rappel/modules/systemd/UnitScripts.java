@@ -56,8 +56,8 @@ final class UnitScripts {
         """;
 
     /**
-     * Records the dependents that had already failed, to distinguish failures caused by this start.
-     * A repeated failure has a new timestamp.
+     * Records the dependents that had failed before the unit was started, so that new failures can be detected. A
+     * dependent that fails again is recognized by its new timestamp.
      */
     private static final String NOTE_FAILED = """
         failed=/run/rappel/failed/$u
@@ -89,9 +89,9 @@ final class UnitScripts {
             """;
 
     /**
-     * Polls a unit for up to a second. $1 unit, $2 active or inactive. An active unit is checked
-     * again after 250 ms to confirm that it is still the same process and invocation; in the
-     * meantime its files are recorded.
+     * Polls a unit for up to a second. $1 unit, $2 active or inactive. An active unit is checked again after 250 ms
+     * to confirm that its process and invocation are unchanged. During that delay, the script records the files that
+     * the unit was started from.
      */
     static final String WATCH = "# Whether a unit is up and stays up, or down\n"
             + UnitQuery.COMMON
@@ -149,10 +149,10 @@ final class UnitScripts {
             """;
 
     /**
-     * Prints why systemd did not start a unit: the unmet condition, {@code requires} and the units
-     * that did not start, or nothing. $1 unit, $2 seconds to look back. systemd unloads an
-     * unreferenced unit immediately, leaving only the journal, which before systemd 250 omits the
-     * condition's name.
+     * Prints why systemd did not start a unit. The output is the unmet condition, or the word {@code requires}
+     * followed by the required units that did not start, or nothing. $1 unit, $2 seconds of journal to search.
+     * systemd unloads an unreferenced unit immediately, so the journal may be the only source, and before systemd 250
+     * it omits the condition's name.
      */
     // The journal messages come from job_finish_and_invalidate() in systemd's job.c.
     static final String NOT_STARTED = """
@@ -191,9 +191,9 @@ final class UnitScripts {
         """;
 
     /**
-     * Restores a unit's run state. $1 unit, $2 the previous InvocationID (empty if it was not
-     * running), $3 whether the process matched the files on disk, $4 the previous ActiveState. A
-     * unit that this run installed has already been removed, so it can be stopped only while it is
+     * Restores a unit's run state. $1 unit, $2 the previous InvocationID (empty if the unit was not running), $3
+     * whether the process matched the files on disk, $4 the previous ActiveState. If this run installed the unit,
+     * rollback has already deleted the unit file, so systemd accepts a stop request only while the unit is still
      * running.
      */
     static final String RESTORE_RUN_STATE =

@@ -25,12 +25,13 @@ public record UnitState(
         Map<String, String> dropIns,
         boolean restarted) {
     /**
-     * The prefix of properties that map a resolved path to the name under which the unit uses the
-     * file.
+     * The key prefix of properties that map a canonical file path to the path by which the unit refers to that file.
      */
     static final String RESOLVED_PATH_PREFIX = "way:";
 
-    /** The prefix of properties that map a dependent unit to the directive that binds it. */
+    /**
+     * The key prefix of properties that map a dependent unit to its dependency directive, such as {@code Requires=}.
+     */
     private static final String WITH = "with:";
 
     public UnitState {
@@ -49,8 +50,8 @@ public record UnitState(
     }
 
     /**
-     * Returns the name under which the unit uses the act's file, resolving links; the act's subject
-     * if the unit does not use it.
+     * Returns the path by which the unit refers to the file that the action changes, taking symbolic links into
+     * account. Returns the action's subject if the unit does not use the file.
      */
     String named(Act act) {
         return properties.getOrDefault(RESOLVED_PATH_PREFIX + act.place(), act.subject());
@@ -67,7 +68,7 @@ public record UnitState(
                 .toList();
     }
 
-    /** Returns the state after another unit has stopped. */
+    /** Returns a copy of this state in which the given unit no longer counts as a running dependent. */
     UnitState without(String other) {
         Map<String, String> left = new HashMap<>(properties);
         left.remove(WITH + other);
@@ -97,24 +98,22 @@ public record UnitState(
                 && !isRunningOneshot();
     }
 
-    /**
-     * Whether it is a running oneshot, such as a backup, which must not be interrupted or repeated.
-     */
+    /** Whether the unit is a running oneshot service, such as a backup, which must not be interrupted or repeated. */
     boolean isRunningOneshot() {
         return get("ActiveState").equals("activating") && get("Type").equals("oneshot");
     }
 
-    /** Whether another unit, such as a socket or timer, starts it on demand. */
+    /** Whether another unit, such as a socket or timer, starts this unit on demand. */
     boolean onDemand() {
         return !get("TriggeredBy").isEmpty();
     }
 
-    /** Whether it is active, activating or deactivating. */
+    /** Whether the unit is active, activating or deactivating. */
     boolean alive() {
         return !List.of("inactive", "failed", "").contains(get("ActiveState"));
     }
 
-    /** Whether systemd is starting or stopping it, or is about to. */
+    /** Whether systemd is starting or stopping the unit, or has queued a job for it. */
     boolean underWay() {
         return underWay(properties);
     }
@@ -128,7 +127,10 @@ public record UnitState(
         return get("LoadState").equals("loaded");
     }
 
-    /** A static unit counts as enabled if other units want it, as with dbus. */
+    /**
+     * Whether the unit is enabled. A static unit such as dbus counts as enabled if it is listed in another unit's
+     * {@code Wants=}.
+     */
     boolean enabled() {
         return List.of("enabled", "alias", "indirect", "generated").contains(get("UnitFileState"))
                 || (get("UnitFileState").equals("static") && !get("WantedBy").isEmpty());

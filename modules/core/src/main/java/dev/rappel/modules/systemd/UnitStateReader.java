@@ -69,8 +69,8 @@ final class UnitStateReader {
     }
 
     /**
-     * Whether systemd's state refers to an old unit file. After a failed service's file is removed,
-     * systemd sees a new one only after a daemon-reload.
+     * Whether systemd's cached state refers to an old unit file. If the unit file of a failed service is removed and
+     * recreated, systemd notices the new file only after a daemon-reload.
      */
     private static boolean isStale(Map<String, String> output) {
         return "error".equals(output.get("LoadState"))
@@ -86,7 +86,10 @@ final class UnitStateReader {
                 : now - number(output, "up") + number(output, "since") / 1_000_000;
     }
 
-    /** Parses the UTC timestamp at the start of a stamp into epoch seconds; 0 if there is none. */
+    /**
+     * Parses the UTC timestamp at the start of a file fingerprint (see {@link UnitQuery}) into epoch seconds. Returns
+     * 0 if there is no timestamp.
+     */
     private static double time(String stamp) {
         Matcher time = TIME.matcher(stamp);
         if (!time.lookingAt()) {

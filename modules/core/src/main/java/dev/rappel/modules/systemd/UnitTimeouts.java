@@ -5,7 +5,10 @@ import java.util.Map;
 
 /** The stop and start timeouts that systemd applies to a unit. */
 final class UnitTimeouts {
-    /** The timeout used for {@code infinity}: a database may replay its log for hours. */
+    /**
+     * The timeout used when the unit specifies {@code infinity}. It is long because a database may replay its log for
+     * hours.
+     */
     static final Duration LONG = Duration.ofDays(1);
 
     /** systemd's default timeout. */

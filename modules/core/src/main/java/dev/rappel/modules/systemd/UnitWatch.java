@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class UnitWatch {
     private static final Duration POLL_TIMEOUT = Duration.ofMinutes(1);
 
-    /** The prefix of the reason if a required unit did not start. */
+    /** The word that starts the output of {@link UnitScripts#NOT_STARTED} if a required unit did not start. */
     private static final String REQUIRES = "requires";
 
     /** systemd's timeout message, which older versions capitalize. */
@@ -28,7 +28,7 @@ final class UnitWatch {
     /**
      * Waits until the unit has the given ActiveState.
      *
-     * @param time started before the job was enqueued; journal entries since then belong to this
+     * @param time a timer started before the job was enqueued, used to select the journal entries that belong to the
      *     job
      */
     static void until(HostAccess host, SystemdArguments args, String wanted, Countdown time)
@@ -69,9 +69,9 @@ final class UnitWatch {
     }
 
     /**
-     * Returns the task's deadline, or else the unit's timeouts. A unit that systemd lets run past
-     * those has either extended its timeout, as databases do during log replay, or is waiting for
-     * another unit.
+     * Returns the task's deadline if set, and otherwise a deadline derived from the unit's timeouts. If systemd lets
+     * a unit exceed its timeouts, the unit has either requested an extension, as databases do during log replay, or
+     * is waiting for another unit.
      */
     static Duration deadline(SystemdArguments args, Map<String, String> properties, Duration elapsed) {
         Duration own = UnitTimeouts.of(properties);

@@ -79,8 +79,8 @@ public final class CertificateChainCheck {
     }
 
     /**
-     * Go checks the validity period and constraints of a root, whereas Java accepts any trust
-     * anchor.
+     * Whether a CA certificate is allowed to sign. This check matches Go, which verifies the validity period and
+     * constraints of a root, whereas Java accepts any trust anchor.
      */
     private static boolean canSign(X509Certificate ca) {
         Instant now = Instant.now();

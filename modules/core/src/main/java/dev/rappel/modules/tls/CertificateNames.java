@@ -40,8 +40,8 @@ public record CertificateNames(List<String> names) {
     }
 
     /**
-     * Returns the given name if the certificate covers it, or else another of its names. Skips
-     * names with an underscore, which Java cannot verify (javax.net.ssl.SNIHostName).
+     * Returns the given name if the certificate is valid for it, and otherwise another name from the certificate.
+     * Skips names with an underscore, which Java cannot verify (javax.net.ssl.SNIHostName).
      */
     public String nearest(String wanted) {
         return has(wanted) && !wanted.contains("_")
@@ -60,7 +60,7 @@ public record CertificateNames(List<String> names) {
         return name.equalsIgnoreCase(wanted) || isSameAddress(name, wanted);
     }
 
-    /** An IPv6 address has several textual forms. */
+    /** Whether two strings denote the same IP address. An IPv6 address has several textual forms. */
     private static boolean isSameAddress(String name, String wanted) {
         try {
             return InetAddress.ofLiteral(name).equals(InetAddress.ofLiteral(wanted));

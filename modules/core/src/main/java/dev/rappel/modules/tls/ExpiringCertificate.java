@@ -18,9 +18,8 @@ import java.util.Optional;
  */
 public record ExpiringCertificate(String file, String subject, Instant end, boolean hasExpired) {
     /**
-     * Returns the certificate in the file that expires first, if it does so within the given
-     * period. Ignores one that is superseded by a later certificate with the same subject, as in a
-     * CA bundle.
+     * Returns the earliest-expiring certificate in the file, if it expires within the given period. Ignores a
+     * certificate that is superseded by a newer one with the same subject, as happens in CA bundles.
      */
     public static Optional<ExpiringCertificate> of(PemReader file, Instant now, Duration within) throws Failure {
         List<X509Certificate> all = file.certificates();

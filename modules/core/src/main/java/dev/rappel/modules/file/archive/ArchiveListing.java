@@ -28,8 +28,8 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     static final ArchiveListing EMPTY = new ArchiveListing(List.of(), "", List.of());
 
     /**
-     * An owner as recorded in a tar. tar restores the name if it exists on the host, and otherwise
-     * the ID.
+     * A file owner as recorded in a tar archive. On extraction, tar uses the name if the host knows it, and otherwise
+     * the numeric ID.
      */
     record Owner(String user, String uid, String group, String gid) {}
 
@@ -119,7 +119,10 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
         return new ArchiveListing(List.copyOf(entries), sha256.split(" ", 2)[0], zip ? List.of() : owners(printed));
     }
 
-    /** Pairs the ids of the first listing with the names of the second, by entry. */
+    /**
+     * Returns the archive's owners by joining two tar listings, one with numeric IDs and one with names, on the entry
+     * name.
+     */
     private static List<Owner> owners(String printed) {
         Map<String, Matcher> namesByEntry = new HashMap<>();
         printed.lines()
@@ -180,7 +183,10 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** Returns why the archive must not be extracted, as a phrase that follows its name. */
+    /**
+     * Returns the reason the archive is unsafe to extract, if any. The caller prepends the archive's name to form a
+     * message.
+     */
     Optional<String> obstacle() {
         Set<String> names = new HashSet<>();
         Set<String> links = new HashSet<>();

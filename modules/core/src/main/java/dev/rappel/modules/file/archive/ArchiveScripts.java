@@ -37,13 +37,13 @@ final class ArchiveScripts {
         """;
 
     /**
-     * Inspects the destination. $1 directory, $2 owner or empty, $3 group or empty, $4 one {@code
-     * user:uid:group:gid} line per owner in the archive, then names in the directory.
+     * Inspects the destination directory. Parameters: $1 directory, $2 owner or empty, $3 group or empty, $4 one
+     * {@code user:uid:group:gid} line per owner in the archive, then the entry names to inspect.
      *
-     * <p>Prints the owner of new files, whether the directory is writable, its canonical path, and
-     * the IDs of the owner and group. For each existing name it prints type and mode, owner, group,
-     * size, mtime and name; for links also the target's type, the target and the name. Uses stat
-     * where possible, because find is slow with many arguments.
+     * <p>Prints the owner of new files, whether the directory is writable, its canonical path, and the IDs of the
+     * owner and group. For each existing entry, prints the type and mode, owner, group, size, mtime and name. For a
+     * link, also prints the target's type, the target and the name. Uses stat where possible, because find is slow
+     * with many arguments.
      */
     static final String INSPECT = """
         name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }

@@ -56,7 +56,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         return SPEC;
     }
 
-    /** The archive, if it is a local file to upload. */
+    /** Returns the archive if it is a local file that must be uploaded. */
     private static Optional<FileContent.Local> sent(ModuleCall<UnarchiveArguments> call) {
         return Optional.ofNullable(call.contents().get("src")).map(FileContent.Local.class::cast);
     }
@@ -194,8 +194,8 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     }
 
     /**
-     * The upload path of the archive, from which the backup name is derived. It is unique per
-     * change, because each change may need to be rolled back.
+     * Returns the path to which the archive is uploaded. The backup name is derived from this path, so the path is
+     * unique per change, which lets each change be rolled back separately.
      */
     private static HostPath place(UnpackedState before, UnarchiveArguments args) {
         String change = args + before.archive().sha256() + new TreeMap<>(before.there());

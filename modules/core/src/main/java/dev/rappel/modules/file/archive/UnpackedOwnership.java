@@ -42,7 +42,7 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
                 .inheriting(Optional.ofNullable(answer.get("setgid")));
     }
 
-    /** Applies the group of a setgid destination. */
+    /** Returns a copy in which new files inherit the group of a setgid destination directory. */
     UnpackedOwnership inheriting(Optional<String> group) {
         return new UnpackedOwnership(new Names(creator.user(), group.orElse(creator.group())), restored);
     }

@@ -37,11 +37,11 @@ record UnpackedState(
         boolean same,
         boolean later,
         UnpackedOwnership ownership) {
-    /** There is nothing to extract. */
+    /** The state when there is nothing to extract. */
     static final UnpackedState NOT_NEEDED = new UnpackedState(
             ArchiveListing.EMPTY, Optional.empty(), false, Map.of(), true, false, UnpackedOwnership.UNKNOWN);
 
-    /** The archive is not on the host. */
+    /** The state when the archive does not exist on the host. */
     static final UnpackedState NO_ARCHIVE = new UnpackedState(
             ArchiveListing.EMPTY, Optional.empty(), false, Map.of(), false, false, UnpackedOwnership.UNKNOWN);
 
@@ -191,7 +191,7 @@ record UnpackedState(
         return Stream.concat(fresh().stream(), replaced().stream()).toList();
     }
 
-    /** Returns a blocker if the archive cannot be extracted. */
+    /** Returns the reason the archive cannot be extracted, if any. */
     Optional<FileOwnership.Obstacle> obstacle(UnarchiveArguments args) {
         Optional<String> bad = archive.obstacle();
         if (bad.isPresent()) {

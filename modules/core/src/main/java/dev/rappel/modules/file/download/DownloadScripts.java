@@ -18,12 +18,12 @@ final class DownloadScripts {
     /**
      * Shell functions for downloads. Secrets never appear on a command line.
      *
-     * <p>{@code get PLACE} downloads {@code $url} to stdout, using the config in {@code $curl} or
-     * {@code $wget}. The latter is written temporarily to {@code PLACE}, because wget reads its
-     * config only from a regular file.
+     * <p>{@code get PLACE} downloads {@code $url} to stdout, using the config in {@code $curl} or {@code $wget}. The
+     * wget config is written to the temporary file {@code PLACE}, because wget reads its config only from a regular
+     * file.
      *
-     * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code
-     * sha256sum}, {@code sha256sum --tag} or {@code openssl dgst}, or from a bare hash.
+     * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code sha256sum}, {@code
+     * sha256sum --tag} or {@code openssl dgst}, or from a bare hash.
      */
     private static final String FUNCTIONS = """
         get() {
@@ -60,9 +60,9 @@ final class DownloadScripts {
         """;
 
     /**
-     * Appended to a {@code PathQuery} script; reports whether the existing file matches the
-     * checksum. $1 algorithm, $2 hash or empty, $3 the file name on the server, and for the
-     * checksum file $4 a curl config, $5 a wgetrc and $6 its URL.
+     * Reports whether the existing file matches the checksum. This fragment is appended to a {@code PathQuery}
+     * script. Parameters: $1 algorithm, $2 hash or empty, $3 the file name on the server. $4, $5 and $6 are the curl
+     * config, wgetrc and URL for downloading the checksum file.
      */
     private static final String CHECK = """
         shift 10
@@ -78,8 +78,9 @@ final class DownloadScripts {
         """;
 
     /**
-     * $1 to $6 as for {@link #CHECK}. For the download: $7 a curl config, $8 a wgetrc, $9 URL, $10
-     * temporary path, $11 destination, $12 mode, $13 uid:gid or empty.
+     * Downloads, verifies and installs a file. $1 to $6 are the same as for {@link #CHECK}. The remaining parameters
+     * describe the download: $7 a curl config, $8 a wgetrc, $9 URL, $10 temporary path, $11 destination, $12 mode,
+     * $13 uid:gid or empty.
      */
     private static final String FETCH = """
         algorithm=$1 want=$2 name=$3 curl=$4 wget=$5 url=$6

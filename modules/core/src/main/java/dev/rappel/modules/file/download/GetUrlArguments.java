@@ -138,7 +138,7 @@ public record GetUrlArguments(
     }
 
     /**
-     * Whether credentials and headers may be sent to this URL, which must be on the same server as
+     * Whether credentials and headers may be sent to the given address. They are sent only to the server named in
      * {@code url}.
      */
     boolean trusts(String address) {

@@ -78,8 +78,8 @@ public record BlockinfileArguments(
     }
 
     /**
-     * Rejects unbalanced markers, where Ansible would add a second block or remove lines outside
-     * the block.
+     * Rejects a file with unbalanced markers. Given such a file, Ansible would add a second block or remove lines
+     * outside the block.
      */
     @Override
     public Optional<String> obstacle(String text) {

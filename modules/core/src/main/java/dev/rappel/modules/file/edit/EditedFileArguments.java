@@ -36,7 +36,7 @@ record EditedFileArguments(
         return HostPath.of("path", path);
     }
 
-    /** Returns the placement of new content at the file's canonical path. */
+    /** Returns a {@link FilePlacement} that writes the new content to the file's canonical path. */
     FilePlacement with(NewContent content, HostPath real) {
         return new FilePlacement(real, content, rights, FilePlacement.validation(validate), true);
     }

@@ -68,7 +68,7 @@ record PythonPattern(Pattern java) {
         return java.toString();
     }
 
-    /** Java does not allow {@code _} in group names. */
+    /** Converts a Python group name to a valid Java group name, which must not contain {@code _}. */
     private static String name(String written) {
         return written.replace("_", "0");
     }

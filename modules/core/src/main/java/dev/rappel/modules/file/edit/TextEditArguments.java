@@ -6,16 +6,13 @@ import java.util.Optional;
 interface TextEditArguments {
     EditedFileArguments file();
 
-    /**
-     * Whether the edit ensures that text is present. If it only removes text, a missing file is
-     * acceptable.
-     */
+    /** Whether the edit adds text. An edit that only removes text succeeds even if the file is missing. */
     boolean adds();
 
     /** Returns the edited text. Has no side effects. */
     String edit(String text);
 
-    /** Returns why the text cannot be edited, as a phrase that follows the file name. */
+    /** Returns the reason the text cannot be edited, if any. The caller prepends the file name to form a message. */
     default Optional<String> obstacle(String text) {
         return Optional.empty();
     }

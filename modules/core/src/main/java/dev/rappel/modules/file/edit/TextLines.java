@@ -30,7 +30,7 @@ final class TextLines {
                 : line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
     }
 
-    /** Returns the index of the last line equal to this one, or -1. */
+    /** Returns the index of the last occurrence of the given line, or -1 if there is none. */
     int last(String line) {
         int at = lines.size() - 1;
         while (at >= 0 && !get(at).equals(line)) {
@@ -44,7 +44,7 @@ final class TextLines {
         return get(at) + (lines.get(at).endsWith("\n") ? "\n" : "");
     }
 
-    /** Replaces a line. An unchanged line keeps its terminator, or lack of one. */
+    /** Replaces a line. If the text is unchanged, the original line ending is preserved, even if it is missing. */
     void set(int at, String line) {
         if (!get(at).equals(line)) {
             lines.set(at, line + end);
@@ -64,8 +64,8 @@ final class TextLines {
     }
 
     /**
-     * Returns the insertion index by Ansible's rules: after or before the last match (the first
-     * with {@code first}), or the end if nothing matches.
+     * Returns the index at which to insert, following Ansible's rules. The index is after or before the last matching
+     * line, or the first matching line if {@code first} is set. If no line matches, it is the end of the file.
      */
     int place(Optional<String> after, Optional<String> before, boolean first) {
         String anchor = after.or(() -> before).orElse("EOF");

@@ -3,27 +3,25 @@ package dev.rappel.modules.file.path;
 /**
  * Scripts that back up a path and restore it.
  *
- * <p>Backups are not stored in the path's own directory, because programs that read every file in a
- * directory (logrotate, p11-kit, readers of {@code authorized_keys.d}) would load them. They stay
- * on the same file system, so a rename moves them atomically with their owner, mode and SELinux
- * label.
+ * <p>Backups are not stored in the path's own directory, because programs that read every file in a directory
+ * (logrotate, p11-kit, readers of {@code authorized_keys.d}) would load them. Backups stay on the same file system,
+ * so a rename moves them atomically with their owner, mode and SELinux label.
  *
- * <p>Each script takes $1, the path, and $2, the sibling path where earlier Rappel versions stored
- * the backup. The same name is used under the backup directory.
+ * <p>Each script takes the path as $1 and a legacy backup path as $2. The legacy path is next to the original, where
+ * earlier Rappel versions stored the backup. Current backups use the same file name under the backup directory.
  */
 public final class BackupScripts {
     private BackupScripts() {}
 
     /**
-     * Shell functions that locate backups. {@code PLACE} is the sibling path of the original.
-     * {@code search PLACE} sets {@code kept} to the existing backup; if there is none, it fails and
-     * sets {@code kept} to {@code PLACE}. {@code away PLACE} sets {@code kept} to the location for
-     * a new backup. {@code clear} removes empty backup directories.
+     * Shell functions that locate backups. {@code PLACE} is the legacy backup path, next to the original file. {@code
+     * search PLACE} sets {@code kept} to the existing backup, or fails and sets {@code kept} to {@code PLACE} if
+     * there is no backup. {@code away PLACE} sets {@code kept} to the location for a new backup. {@code clear}
+     * removes empty backup directories.
      *
-     * <p>The backup directory is {@code /var/lib/rappel/backup} if that is on the same file system.
-     * Otherwise it is at the top of the path's file system, or in the highest directory that the
-     * task's user can write to. In a shared directory such as /tmp a backup is harmless and stays
-     * next to the original.
+     * <p>The backup directory is {@code /var/lib/rappel/backup} if that is on the same file system as the path.
+     * Otherwise it is at the top of the path's file system, or in the highest directory that the task's user can
+     * write to. In a shared directory such as /tmp a backup is harmless and stays next to the original.
      */
     public static final String FUNCTIONS = """
         store=/var/lib/rappel/backup
@@ -64,8 +62,8 @@ public final class BackupScripts {
         """;
 
     /**
-     * Rotates an existing backup, which rollback still needs. It comes from an earlier change in
-     * this run, or from a killed run, in which case it is the only copy.
+     * Rotates an existing backup instead of overwriting it, because rollback still needs it. Such a backup was made
+     * by an earlier change in this run, or by a killed run, in which case it is the only copy of the original.
      */
     private static final String ROTATE = """
         if [ -e "$kept" ] || [ -L "$kept" ]; then
@@ -76,9 +74,9 @@ public final class BackupScripts {
         """;
 
     /**
-     * Backs up a file; $3 is a temporary name for a copy. Prefers a hard link, which uses no disk
-     * space. Only root can hard-link another user's file or copy it with its ownership, so in that
-     * case the original is moved to the backup and the copy replaces it.
+     * Backs up a file, preferably as a hard link, which uses no disk space. $3 is a temporary name for a copy. A
+     * non-root user can neither hard-link another user's file nor copy it with its ownership. In that case the
+     * original becomes the backup, and a copy takes its place.
      */
     static final String BACK_UP = FUNCTIONS + """
         if [ ! -f "$1" ] || [ -L "$1" ]; then exit 0; fi
@@ -96,9 +94,9 @@ public final class BackupScripts {
         """;
 
     /**
-     * Moves a path to its backup location. Refuses if anything is mounted under it, because the
-     * mount would move too. Always rotates an existing backup first, so that rollback can rely on
-     * what it finds at {@code kept}.
+     * Moves a path to its backup location. Fails if a file system is mounted under the path, because the mount would
+     * move too. Any existing backup is rotated first, so that {@code kept} always holds the backup that rollback
+     * expects.
      */
     static final String ASIDE = FUNCTIONS + """
         away "$2"
@@ -116,8 +114,8 @@ public final class BackupScripts {
         """;
 
     /**
-     * Restores the most recent backup made by {@link #ASIDE}. Anything created at the path since,
-     * such as a directory that a service recreated, is moved next to the backup.
+     * Restores the most recent backup made by {@link #ASIDE}. If the path has been recreated in the meantime, for
+     * example by a service, the new entry is moved next to the backup.
      */
     static final String ASIDE_BACK = FUNCTIONS + """
         search "$2"
@@ -135,10 +133,10 @@ public final class BackupScripts {
         """;
 
     /**
-     * {@code covered PATH SHA256} tests whether a later change has replaced the file we wrote, for
-     * example under another inventory name of the same machine. That change has backed up our file,
-     * so the current file must not be removed. A file that some other program modified is still
-     * rolled back.
+     * Shell functions that compare file hashes. {@code covered PATH SHA256} tests whether a later Rappel change has
+     * replaced the file with this hash, as happens when one machine has two inventory names. In that case the file
+     * with this hash is already in a backup, and rollback must not remove the current file. A file that another
+     * program modified is still rolled back.
      */
     private static final String HASH_FUNCTIONS = """
         is() { [ -f "$1" ] && [ ! -L "$1" ] && h=$(sha256sum < "$1") && [ "${h%% *}" = "$2" ]; }
@@ -150,8 +148,8 @@ public final class BackupScripts {
         """;
 
     /**
-     * Restores a regular file. $3 its previous SHA-256, $4 mode and $5 uid:gid; $6 the SHA-256 of
-     * the written content.
+     * Restores a regular file. $3, $4 and $5 are its previous SHA-256, mode and uid:gid. $6 is the SHA-256 of the
+     * content that the change wrote.
      */
     static final String RESTORE_FILE = FUNCTIONS + HASH_FUNCTIONS + """
         owned() { [ "$(stat -c %u:%g -- "$1")" = "$2" ]; }
@@ -170,14 +168,14 @@ public final class BackupScripts {
         [ "$((0$(stat -c %a -- "$1")))" -eq "$(($4))" ] || chmod -- "$4" "$1"
         """;
 
-    /** Removes a newly created file. $3 the SHA-256 of the written content. */
+    /** Removes a newly created file. $3 is the SHA-256 of the content that the change wrote. */
     static final String REMOVE_FILE = FUNCTIONS + HASH_FUNCTIONS + """
         search "$2"
         covered "$1" "$3" || rm -f -- "$1"
         """;
 
     /**
-     * Restores a link that a file replaced. $3 the SHA-256 of the written content, $4 the link's
+     * Restores a symbolic link that was replaced by a file. $3 is the SHA-256 of that file, and $4 is the link's
      * target.
      */
     static final String LINK_FOR_FILE = FUNCTIONS + HASH_FUNCTIONS + """
@@ -190,8 +188,8 @@ public final class BackupScripts {
         """;
 
     /**
-     * Deletes backups once rollback is no longer possible. $1 the sibling backup path for changed
-     * files, $2 the one for removed files.
+     * Deletes backups once rollback is no longer possible. $1 is the legacy backup path for a changed file, and $2 is
+     * the legacy backup path for a removed file.
      */
     static final String FORGET = FUNCTIONS + """
         rm -rf -- "$1" "$1".[0-9]* "$2" "$2".[0-9]* "$2.new"

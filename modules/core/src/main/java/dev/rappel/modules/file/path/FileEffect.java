@@ -3,7 +3,7 @@ package dev.rappel.modules.file.path;
 import dev.rappel.engine.module.Effect;
 import java.util.Set;
 
-/** The effect of an act on files, directories and links. */
+/** Describes how a planned action changes files, directories and links. */
 public sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLink {
     /** An effect that only the file modules use. */
     sealed interface OnPath extends FileEffect {}
@@ -21,7 +21,7 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
      * @param names the new or changed entries; the contents of a listed directory are new too
      */
     record Unpacked(HostPath folder, Set<String> names) implements OnPath {
-        /** Whether this path comes from the archive. */
+        /** Whether extracting the archive creates or changes the given path. */
         public boolean brings(HostPath path) {
             HostPath at = path;
             while (!at.equals(folder) && at.isIn(folder)) {

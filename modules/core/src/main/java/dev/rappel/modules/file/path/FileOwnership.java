@@ -21,10 +21,13 @@ public record FileOwnership(
 
         @Doc("The permission bits. If omitted, an existing file keeps its mode.") @ExampleValue("\"0640\"")
         Optional<FileMode> mode) {
-    /** Accepts any owner, group and mode. */
+    /** An instance that leaves owner, group and mode unspecified. */
     public static final FileOwnership ANY = new FileOwnership(Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** Names from useradd or a directory service: no colon and no leading whitespace. */
+    /**
+     * Matches user and group names from useradd or a directory service, which contain no colon and no leading
+     * whitespace.
+     */
     private static final Pattern NAME = Pattern.compile("[^:\\s/-][^:\\n\\r/\\x00]{0,254}");
 
     /** The setuid and setgid bits. */
@@ -46,7 +49,7 @@ public record FileOwnership(
         }
     }
 
-    /** Returns a blocker if the requested owner or group does not exist on the host. */
+    /** Returns an obstacle if the requested owner or group does not exist on the host. */
     public Optional<Obstacle> obstacle(PathState state) {
         if (state.owner().filter(o -> o.uid() < 0).isPresent()) {
             return Optional.of(new Obstacle(
@@ -117,8 +120,8 @@ public record FileOwnership(
     }
 
     /**
-     * Returns the blocker for a path whose state cannot be predicted, because earlier tasks
-     * redirect it or write unknown content.
+     * Returns the obstacle for a path whose state cannot be predicted, because earlier tasks retarget a link in the
+     * path or write unknown content to it.
      */
     public static Obstacle unpredictable(HostPath path) {
         return new Obstacle(
@@ -165,7 +168,7 @@ public record FileOwnership(
                 Change.Lifted.BY_PROGRAMS);
     }
 
-    /** Returns a blocker if the task's user may not change the path's permissions. */
+    /** Returns an obstacle if the task's user is not allowed to change the path's permissions. */
     public static Optional<Obstacle> forbidden(
             HostPath path, PathEntry.Owned before, PathEntry.Owned after, PathState state) {
         if (before.equals(after)) {
@@ -189,14 +192,14 @@ public record FileOwnership(
         return Optional.empty();
     }
 
-    /** The reason why a change is blocked, and its remedy. */
+    /** A condition that blocks a change, with an explanation and a suggested fix. */
     public record Obstacle(String why, String help, Change.Lifted lifted) {
         public <S> Change.Blocked<S> blocked() {
             return new Change.Blocked<>(why, help, lifted);
         }
     }
 
-    /** Owner, group and mode, for the details of an act. */
+    /** Formats the owner, group and mode for the details of a planned action. */
     public static String summary(PathEntry.Owned owned) {
         return owned.user() + ":" + owned.group() + " " + PathChangeSteps.octal(owned);
     }

@@ -17,8 +17,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * The desired content and permissions of a file; the logic shared by {@code copy} and {@code
- * template}.
+ * The desired content and permissions of a file. Implements the logic shared by {@code copy} and {@code template}.
  *
  * @param validate a command that validates the new file, with {@code %s} for its path
  * @param force whether to replace an existing file
@@ -85,8 +84,8 @@ public record FilePlacement(
     }
 
     /**
-     * The details that a saved plan compares besides the diff. Omits the hashes of secret content,
-     * because a short secret could be guessed from its hash.
+     * Returns the attributes that, in addition to the diff, are compared with a saved plan to detect drift. Omits the
+     * hashes of secret content, because a short secret could be guessed from its hash.
      */
     private Map<String, String> details(PathEntry before, PathEntry.Owned after) {
         Map<String, String> details = new HashMap<>();
@@ -149,7 +148,10 @@ public record FilePlacement(
         return state.mayReplace() ? checkDiskSpace(above) : Optional.of(FileOwnership.unwritable(dest, state));
     }
 
-    /** The old file is kept until the new one is complete, so the full size must be free. */
+    /**
+     * Checks that there is enough free disk space. The old file is kept until the new one is complete, so the full
+     * size of the new file must be available.
+     */
     private Optional<FileOwnership.Obstacle> checkDiskSpace(NearestParent above) {
         long size = content.size();
         long free = above.free().orElse(size);
@@ -172,8 +174,8 @@ public record FilePlacement(
     }
 
     /**
-     * Only root can assign a new file to another user, so a file replaced by anyone else becomes
-     * theirs.
+     * Returns the permissions that the file will have. Only root can assign a file to another user, so a non-root
+     * user becomes the owner of any file they replace.
      */
     private PathEntry.Owned after(PathState state) {
         if (!(state.at() instanceof PathEntry.RegularFile plain)) {
@@ -190,7 +192,7 @@ public record FilePlacement(
                 || (rights.group().isPresent() && state.above().inheritedGroup().isPresent());
     }
 
-    /** Without a chown, a file in a setgid directory gets the directory's group. */
+    /** Applies the group of a setgid parent directory, which a new file inherits unless chown is run. */
     private PathEntry.Owned withInheritedGroup(PathState state, PathEntry.Owned after) {
         return state.above()
                 .inheritedGroup()

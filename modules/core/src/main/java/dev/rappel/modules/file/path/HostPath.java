@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  * may contain any other character, including spaces and newlines.
  */
 public record HostPath(String text) {
-    /** Common file systems limit names to 255 bytes, which must include our suffixes. */
+    /**
+     * The maximum length of a file name. Leaves space for Rappel's backup and temporary suffixes within the usual
+     * limit of 255 bytes.
+     */
     private static final int MAX_NAME_BYTES = 230;
 
     private static final Pattern SLASHES = Pattern.compile("/{2,}");
@@ -98,16 +101,16 @@ public record HostPath(String text) {
     }
 
     /**
-     * The backup name for the previous content, which {@link BackupScripts} stores under the backup
-     * directory. It is the same in every run, so the next change replaces it.
+     * Returns the backup name for this path's previous content, which {@link BackupScripts} stores under the backup
+     * directory. The name is the same in every run, so the next change replaces the backup.
      */
     public HostPath before() {
         return sibling(".rappel-before");
     }
 
     /**
-     * The backup name for a removed path. It differs from {@link #before} because the two are
-     * restored differently.
+     * Returns the backup name used when this path is removed. The name differs from {@link #before} because removed
+     * and modified paths are restored differently.
      */
     HostPath removed() {
         return sibling(".rappel-before.gone");
@@ -119,9 +122,9 @@ public record HostPath(String text) {
     }
 
     /**
-     * The temporary path of new content until it is validated. It is in the same directory, because
-     * the validator may read neighboring files. logrotate, run-parts, sudo and systemd ignore names
-     * that end in {@code ~}.
+     * Returns the temporary path where new content is staged for validation. The staged file is in the same directory
+     * as this path, because the validator may read neighboring files. Its name ends in {@code ~}, so logrotate,
+     * run-parts, sudo and systemd ignore it.
      */
     public HostPath stagingPath() {
         return sibling(".rappel-new~");

@@ -4,14 +4,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The nearest existing ancestor of a path, and what the task's user may do in it.
+ * The nearest existing ancestor of a path, and the access that the task's user has to that ancestor.
  *
- * @param isDirectory whether it is a directory
- * @param mayWrite whether the user may create and rename entries in it
- * @param onlyOwn whether it is sticky, like /tmp, so that users may rename and remove only their
- *     own entries
- * @param immutable the path itself or this ancestor, if made immutable with {@code chattr +i}
- * @param mounted whether the path itself is a mount point, which cannot be replaced
+ * @param isDirectory whether the ancestor is a directory
+ * @param mayWrite whether the user may create and rename entries in the ancestor
+ * @param onlyOwn whether the ancestor is sticky, like /tmp, so that users may rename and remove only their own
+ *     entries
+ * @param immutable the original path or the ancestor, whichever has the immutable attribute ({@code chattr +i});
+ *     empty if neither has
+ * @param mounted whether the original path is a mount point, which cannot be replaced
  * @param free the bytes available to the user; empty if not queried
  * @param inheritedGroup the group that new files get, if the directory is setgid
  */
@@ -27,9 +28,7 @@ public record NearestParent(
 
     private static final int SETGID = 02000;
 
-    /**
-     * Returns the state for a directory on the same file system that an earlier act will create.
-     */
+    /** Returns the predicted state of a directory that an earlier task will create on the same file system. */
     NearestParent directory(HostPath folder, boolean writable) {
         boolean same = folder.equals(path);
         return new NearestParent(
@@ -43,7 +42,7 @@ public record NearestParent(
                 inheritedGroup.filter(_ -> same));
     }
 
-    /** Returns this directory after it has been given these permissions. */
+    /** Returns a copy that reflects the given permissions on the directory. */
     NearestParent with(PathEntry.Owned owned) {
         Optional<PathState.Account> group = !isSetgid(owned)
                 ? Optional.empty()

@@ -17,13 +17,12 @@ public final class PathChangeSteps {
 
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /** The timeout for a directory with millions of files. */
+    /** The timeout for recursive operations, long enough for a directory with millions of files. */
     private static final Duration RECURSIVE_DEADLINE = Duration.ofHours(2);
 
     /**
-     * Creates a directory and its missing parents. $1 path, $2 mode, $3 uid:gid. Permissions are
-     * set on the deepest directory first: while its parents are still private, no other user can
-     * read or replace it.
+     * Creates a directory and its missing parents. $1 path, $2 mode, $3 uid:gid. Permissions are set on the deepest
+     * directory first, because no other user can read or replace that directory while its parents are still private.
      */
     static final String CREATE_DIRECTORY = """
         mode=$2 ids=$3 a=${1%/*}
@@ -95,8 +94,8 @@ public final class PathChangeSteps {
         """;
 
     /**
-     * Like {@link #LINK}, for rollback. $4 is the target that the change set; a link that has been
-     * retargeted since is left alone.
+     * Restores a link's previous target during rollback. Takes the parameters of {@link #LINK}, plus the target that
+     * the change set as $4. A link that has been retargeted since the change is left unchanged.
      */
     private static final String LINK_BACK = """
         if [ -e "$1" ] && [ ! -L "$1" ]; then exit 0; fi
@@ -225,7 +224,9 @@ public final class PathChangeSteps {
         return run(BackupScripts.FORGET, path.before().text(), path.removed().text());
     }
 
-    /** Formats a mode with five digits: with four, GNU chmod preserves a directory's setgid bit. */
+    /**
+     * Formats a mode as five octal digits, because GNU chmod preserves a directory's setgid bit when given only four.
+     */
     public static String octal(PathEntry.Owned owned) {
         return octal(owned.mode());
     }

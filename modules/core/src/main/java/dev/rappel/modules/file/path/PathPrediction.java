@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Predicts the state of a path after the planned acts have run. */
+/** Predicts the state of a path after the planned actions of earlier tasks have run. */
 public final class PathPrediction {
     private final HostPath written;
     private final boolean follow;
@@ -74,7 +74,10 @@ public final class PathPrediction {
         }
     }
 
-    /** Predicts an act of another module, of which only the subject is known. */
+    /**
+     * Applies an action planned by a non-file module, for which only the affected path and the kind of change are
+     * known.
+     */
     private void other(Act act) {
         HostPath subject;
         try {
@@ -132,14 +135,17 @@ public final class PathPrediction {
         }
     }
 
-    /** Returns the canonical form of a step's path, taken from its act. */
+    /**
+     * Returns the action's canonical path if the given path is the action's subject, and otherwise the given path.
+     */
     private static HostPath place(Act act, String path) {
         return new HostPath(path.equals(act.subject()) ? act.place() : path);
     }
 
     /**
-     * Returns this path with the link at {@code subject} unresolved; empty if the path does not
-     * pass through it.
+     * Returns the predicted path rewritten to go through {@code place}, the canonical location of {@code subject}, so
+     * that a link at that location is not resolved. Returns empty if the predicted path does not pass through {@code
+     * subject}.
      */
     private Optional<HostPath> by(HostPath subject, HostPath place) {
         if (path.isIn(place)) {

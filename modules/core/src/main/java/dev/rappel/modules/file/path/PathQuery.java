@@ -21,15 +21,18 @@ import java.util.OptionalLong;
  * Queries the state of a path on a host with a single script.
  *
  * @param follow whether to follow a symbolic link whose target exists
- * @param wanted the desired content; empty if content is irrelevant. With {@code follow}, the link
- *     is kept and its target is the file to replace
+ * @param wanted the desired content; empty if content is irrelevant. With {@code follow}, the link is kept and its
+ *     target is the file to replace
  * @param rights the desired ownership, so that the host can resolve the names to IDs
- * @param recurse whether to inspect the directory's contents: for their permissions with {@code
- *     follow}, and otherwise for whether they can be removed
+ * @param recurse whether to inspect the directory's contents. With {@code follow}, the query checks their
+ *     permissions. Otherwise it checks whether they can be removed
  */
 public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, FileOwnership rights, boolean recurse) {
 
-    /** Larger files get no line diff: it would be too long to read and costly to transfer. */
+    /**
+     * The maximum size of a file for which a line diff is shown. A larger diff would be too long to read and costly
+     * to transfer.
+     */
     static final int TEXT_LIMIT = 256 * 1024;
 
     /** Free disk space is checked only for files of at least this size. */
@@ -42,9 +45,9 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
     /**
-     * Arbitrary text is base64-encoded so that it cannot be confused with the protocol. The script
-     * starts few processes, because each costs 1 to 2 ms per host and task, and prints its output
-     * in one write, because each write is a separate packet.
+     * The query script. Arbitrary text is base64-encoded so that it cannot be confused with the output format. The
+     * script starts few processes, because each costs 1 to 2 ms per host and task, and prints its output in one
+     * write, because each write is a separate packet.
      */
     private static final String TEXT = HostFileDigest.SCRIPT + """
         # What stands at a path
@@ -181,13 +184,17 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
     public record Wanted(String sha256, long size, int textLimit) {
 
         /**
-         * Matches no content: the host returns the SHA-256, and the text if it is within the limit.
+         * Returns a value that matches no file, so that the host always reports the SHA-256, and also the text if it
+         * is within the limit.
          */
         public static Wanted anything(int textLimit) {
             return new Wanted("unknown", 0, textLimit);
         }
 
-        /** Matches no content: the host returns the SHA-256 if the user can read the file. */
+        /**
+         * Returns a value that matches no file, so that the host reports the SHA-256 whenever the user can read the
+         * file.
+         */
         public static Wanted readable() {
             return new Wanted("readable", 0, 0);
         }
@@ -343,8 +350,8 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
     }
 
     /**
-     * Decodes base64. Text without special characters is sent unencoded after {@code =}, which
-     * cannot start base64.
+     * Decodes a field of the script's output. A field is base64-encoded unless it has no special characters, in which
+     * case it is plain text prefixed with {@code =}. No base64 string starts with that character.
      */
     private static String decode(String base64) {
         if (base64.startsWith("=")) {

@@ -36,7 +36,7 @@ public record PathState(
     }
 
     /**
-     * A user with their primary group, or a group alone.
+     * A user and their primary group, or just a group.
      *
      * @param uid negative if the user does not exist on the host
      * @param gid negative if the group does not exist on the host
@@ -62,7 +62,7 @@ public record PathState(
         return above.isDirectory() && place.map(HostPath::parent).equals(Optional.of(above.path()));
     }
 
-    /** Returns the act with this path's canonical form as its location. */
+    /** Returns a copy of the planned action with its location set to this state's canonical path. */
     public Act placed(Act act) {
         return act.at(place.map(HostPath::text).orElse(act.subject()));
     }

@@ -1,4 +1,7 @@
-/** What all file modules share: querying a path, predicting its state, and changing it atomically with a backup. */
+/**
+ * Shared support for the file modules: querying a path, predicting its state, and changing it atomically with a
+ * backup.
+ */
 @NullMarked
 package dev.rappel.modules.file.path;
 
