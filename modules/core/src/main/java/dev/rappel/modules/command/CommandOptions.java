@@ -50,7 +50,8 @@ public record CommandOptions(
         @ExampleValue("90s")
         Duration deadline,
 
-        @Doc("Whether the command is read-only. If true, then the command also runs during planning and never reports a change. An exit status that is not listed in `ok` fails the task.")
+        @Doc("Whether the command is read-only. If true, then the command also runs during planning and never"
+                + " reports a change. An exit status that is not listed in `ok` fails the task.")
         @DefaultValue("false")
         boolean readOnly,
 
