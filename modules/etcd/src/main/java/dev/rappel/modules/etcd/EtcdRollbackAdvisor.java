@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Suggests the rollback for playbooks that change etcd's version or add a member. */
+/** Suggests how to roll back a playbook that changes the etcd version or adds a member. */
 public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     private static final String ARCHIVE = "etcd_archive";
     private static final String TARGET = "etcd_target";

@@ -42,7 +42,7 @@ public record AvailabilityArguments(
         }
     }
 
-    /** The states that a task can ask for. */
+    /** The monitoring states that a task can request. */
     public enum State {
         WATCHED
     }

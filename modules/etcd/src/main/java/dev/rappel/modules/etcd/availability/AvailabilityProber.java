@@ -237,7 +237,7 @@ final class AvailabilityProber implements BackgroundTask {
     }
 
     /**
-     * Returns the statistics by phase, omitting the leadership transfer if the leader never
+     * Returns the statistics for each phase of the run. The leadership transfer phase is omitted if the leader never
      * changed.
      */
     private SequencedMap<String, PhaseStatistics> phases() {

@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Records probe results by phase. Thread-safe; times come from {@link System#nanoTime}.
+ * Records probe results for each phase of a run. This class is thread-safe, and all timestamps come from {@link
+ * System#nanoTime}.
  *
- * <p>A gap is the time between two consecutive successes. It is attributed to the phase that
- * contains its midpoint, which is usually the phase that caused it.
+ * <p>A gap is the time between two consecutive successful probes. It is attributed to the phase that contains its
+ * midpoint, which is usually the phase that caused it.
  */
 final class AvailabilityRecorder {
     /** The name of the phase before the run reports its first task. */
@@ -51,12 +52,12 @@ final class AvailabilityRecorder {
         begins.add(new Begin(now, next));
     }
 
-    /** Records the first probe of a member, from which its gaps are measured. */
+    /** Records the time of a member's first probe, which is the starting point for measuring its downtime. */
     synchronized void member(String host, long now) {
         memberSuccess.putIfAbsent(host, now);
     }
 
-    /** Records that a member answered its own probe. */
+    /** Records that a member answered the probe that was scheduled for it. */
     synchronized void answered(String host, long now) {
         Long before = memberSuccess.put(host, now);
         if (before != null) {
@@ -103,7 +104,10 @@ final class AvailabilityRecorder {
         sample.errors++;
     }
 
-    /** Returns and resets the statistics since the last sample, including any ongoing gap. */
+    /**
+     * Returns and resets the statistics collected since the last sample, including any outage that is still in
+     * progress.
+     */
     synchronized Value.MapValue sample(long now) {
         PhaseStatistics last = sample;
         sample = new PhaseStatistics();
@@ -116,7 +120,7 @@ final class AvailabilityRecorder {
         return (term > 0 ? figures.put("term", Long.toString(term)) : figures).fields();
     }
 
-    /** Ends the recording, counting any ongoing gaps. */
+    /** Stops recording, and counts any outages that are still in progress. */
     synchronized void end(long now, boolean writes) {
         long read = success.orElse(start);
         at(read, now).gap(Duration.ofNanos(now - read));
@@ -147,7 +151,7 @@ final class AvailabilityRecorder {
         return copies;
     }
 
-    /** Returns the later time, because responses may be recorded out of order. */
+    /** Returns the later of two timestamps. Responses may be recorded out of order. */
     private static long later(Optional<Long> before, long now) {
         return before.filter(b -> b > now).orElse(now);
     }

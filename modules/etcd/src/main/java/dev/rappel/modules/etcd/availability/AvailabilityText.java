@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 /** Formats availability statistics for the terminal and the journal. */
 final class AvailabilityText {
     /**
-     * A member is reported as unavailable only after a gap this long; shorter ones are normal under
-     * load.
+     * The shortest time without a response for which a member is reported as unavailable. Shorter pauses are normal
+     * under load.
      */
     private static final Duration MIN_OUTAGE = Duration.ofMillis(250);
 

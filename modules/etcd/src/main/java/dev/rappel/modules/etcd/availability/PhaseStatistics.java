@@ -8,7 +8,7 @@ import java.util.TreeMap;
 final class PhaseStatistics {
     final LatencyHistogram latencies = new LatencyHistogram();
 
-    /** The longest time that each member did not respond, by host. */
+    /** The longest time for which each member was unresponsive, keyed by host name. */
     final SequencedMap<String, Duration> memberGaps = new TreeMap<>();
 
     long nanos;

@@ -115,8 +115,8 @@ final class ProbeConnection {
     }
 
     /**
-     * Whether a write can only reach the verified member. A channel that reconnects would deliver
-     * queued writes to whichever server answers then.
+     * Whether writes sent on this connection are certain to reach the member whose cluster ID was verified. A channel
+     * that reconnects would deliver queued writes to any server that is then listening at the address.
      */
     boolean takesWrites() {
         return healthy && rpc().filter(EtcdClient::isOriginalConnection).isPresent();

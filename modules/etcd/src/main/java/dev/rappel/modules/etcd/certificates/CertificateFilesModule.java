@@ -122,7 +122,9 @@ public final class CertificateFilesModule implements Module<CertificateFilesArgu
         return ModuleCall.nothing();
     }
 
-    /** Verifies over new connections, because existing ones keep using the old certificates. */
+    /**
+     * Verifies the new certificates by opening new connections, because existing connections keep using the old ones.
+     */
     private void verify(HostAccess host, ModuleCall<CertificateFilesArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = MemberAccessByHost.of(call, CertificateFilesArguments::access);

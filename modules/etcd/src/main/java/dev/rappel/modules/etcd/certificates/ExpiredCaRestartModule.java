@@ -20,9 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Restarts members that run with an expired CA, all at once. A rolling restart is impossible then:
- * the others would accept no connection from the restarted member, whichever certificate it
- * presents.
+ * Simultaneously restarts the members that are running with an expired CA. A rolling restart is impossible in this
+ * state, because the remaining members would reject the restarted member regardless of the certificate it presents.
  */
 public final class ExpiredCaRestartModule implements Module<ExpiredCaRestartArguments, ExpiredCaRestartModule.State> {
     /**

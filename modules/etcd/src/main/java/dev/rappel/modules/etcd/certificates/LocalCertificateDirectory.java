@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 public record LocalCertificateDirectory(Optional<Path> folder) {
     /**
-     * Finds the local file for a path on a host: in the host's subdirectory, by full path or by
-     * file name, or else at the top level, for files that all hosts share.
+     * Finds the local replacement for a file on a host. Searches the host's subdirectory by full path and by file
+     * name, then the top-level directory, which holds the files that all hosts share.
      */
     public Optional<Path> find(String host, String path) {
         return findOwn(host, path)

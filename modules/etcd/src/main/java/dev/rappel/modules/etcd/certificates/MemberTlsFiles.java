@@ -35,8 +35,8 @@ record MemberTlsFiles(
     static final List<String> CA_OPTIONS = List.of("trusted-ca-file", "peer-trusted-ca-file");
 
     /**
-     * The prefixes of the {@code cert-file} and {@code key-file} options: for serving clients, for
-     * serving peers, and for connecting to either.
+     * The name prefixes of the {@code cert-file} and {@code key-file} options. A member can have separate key pairs
+     * for serving clients, serving peers, and its outgoing client and peer connections.
      */
     static final List<String> KEY_PAIR_PREFIXES = List.of("", "peer-", "client-", "peer-client-");
 
@@ -105,8 +105,8 @@ record MemberTlsFiles(
     }
 
     /**
-     * Returns the options whose loaded CA has expired, so that the member accepts no new
-     * connections. An expired CA that is merely left over in a bundle does not count.
+     * Returns the names of the options whose CA, as loaded by the running process, has expired. Such a member accepts
+     * no new connections. An expired CA that is merely left over in a bundle is ignored.
      */
     List<String> expiredCaOptions() throws Failure {
         List<String> expired = new ArrayList<>();

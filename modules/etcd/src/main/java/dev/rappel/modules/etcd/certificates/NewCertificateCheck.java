@@ -23,7 +23,7 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 final class NewCertificateCheck {
     private static final String PEER = "peer-";
 
-    /** The OID of the serverAuth extended key usage; clientAuth follows (RFC 5280, 4.2.1.12). */
+    /** The OID of the serverAuth extended key usage (RFC 5280, 4.2.1.12). */
     private static final String SERVER = "1.3.6.1.5.5.7.3.1";
 
     private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
@@ -66,7 +66,10 @@ final class NewCertificateCheck {
         }
     }
 
-    /** Members that restart with the new CA must be able to form a quorum among themselves. */
+    /**
+     * Checks that an expired CA can be replaced. The members that restart with the new CA must be able to form a
+     * quorum among themselves.
+     */
     private void checkReplaceable(RenewedMember member) throws Failure {
         for (String option : member.current().expiredCaOptions()) {
             if (member.certificates(option).stream().allMatch(MemberTlsFiles::isExpired)) {
@@ -190,14 +193,15 @@ final class NewCertificateCheck {
                 && !CertificateChainCheck.of(chain, authorities, usage)) {
             add(
                     member,
-                    name + " is not valid for " + role + ": the extended key usage of a CA in its chain excludes them",
+                    name + " is not valid for " + role
+                            + ": the extended key usage of a CA in its chain does not allow it",
                     "issue it from a CA that permits serverAuth and clientAuth");
         }
     }
 
     /**
-     * Checks the advertised names, but only those that the current certificate covers, because
-     * clients may use other names.
+     * Checks that the new certificate is valid for the member's advertised names. Names that the current certificate
+     * does not cover are skipped, because clients may connect under other names.
      */
     private void checkNames(RenewedMember member, String name, X509Certificate leaf, String prefix) throws Failure {
         String option = prefix.isEmpty() ? "advertise-client-urls" : "initial-advertise-peer-urls";
@@ -238,7 +242,7 @@ final class NewCertificateCheck {
     }
 
     /**
-     * Checks the names that each peer allows, if it restricts them
+     * Checks that the certificate's name is accepted by every peer that restricts the allowed names
      * (client/pkg/transport/listener.go, AllowedCNs).
      */
     private void checkAllowedNames(RenewedMember member, String name, X509Certificate leaf) {
@@ -273,7 +277,10 @@ final class NewCertificateCheck {
         found.add(new ClusterProblem(member.current().host(), seen, help));
     }
 
-    /** The common name as Go reads it: the last CN of the subject, or empty. */
+    /**
+     * Returns the common name as Go reads it, which is the last CN of the subject, or an empty string if there is
+     * none.
+     */
     static String commonName(X500Principal subject) {
         return Arrays.stream(X500Name.getInstance(subject.getEncoded()).getRDNs())
                 .flatMap(rdn -> Arrays.stream(rdn.getTypesAndValues()))

@@ -12,15 +12,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tests a member's new peer certificate against its running peers, from its own host, before it is
- * installed. Only the peers know which source address they see and what their CRL revokes.
+ * Tests a member's new peer certificate before it is installed, by connecting from the member's host to its running
+ * peers. This cannot be checked offline, because only the peers know which source address they see and which
+ * certificates their CRLs revoke.
  */
 final class NewCertificateTrial {
     private static final long MAX_KEY_BYTES = 1 << 20;
 
     private NewCertificateTrial() {}
 
-    /** Returns the first rejection that the current certificate does not also get. */
+    /** Returns a problem for the first peer that rejects the new certificate but not the current one. */
     static Optional<ClusterProblem> problem(HostAccess host, RenewedMember member, List<RenewedMember> all)
             throws Failure, InterruptedException {
         String prefix = member.current().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
@@ -66,8 +67,8 @@ final class NewCertificateTrial {
     }
 
     /**
-     * Reads the peer URLs from the options, because the member list is unavailable once
-     * certificates have expired.
+     * Builds a member list entry from the peer URLs in the member's options. The cluster's own member list is
+     * unavailable once the certificates have expired.
      */
     private static ListedMember advertised(MemberTlsFiles member) {
         List<String> urls = Stream.of(

@@ -37,7 +37,8 @@ final class OwnAccessCheck {
                     && !CertificateChainCheck.of(RenewedMember.read(own).certificates(), trusted)) {
                 return Optional.of(new ClusterProblem(
                         host,
-                        "it would no longer accept " + own + " (etcd_client_cert), which is signed by the old CA",
+                        "the member would no longer accept " + own
+                                + " (etcd_client_cert), which is signed by the old CA",
                         "use a certificate signed by the new CA"));
             }
         }

@@ -38,7 +38,7 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
     }
 
     /**
-     * The first step that has work left.
+     * Returns the first renewal step that is not yet complete.
      *
      * @param dropping whether the old CA is still trusted, or its removal was interrupted
      */
@@ -111,7 +111,7 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
         };
     }
 
-    /** Describes what the operator should do after this step; empty if nothing. */
+    /** Returns instructions for the operator to follow after this step, or an empty string if there are none. */
     String next() {
         return switch (step) {
             case TRUST ->

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Checks new certificates for all members of a cluster, and finds the next step. */
+/** Validates the new certificates of all members of a cluster, and determines the next renewal step. */
 public final class RenewalPreflightModule
         implements ReadOnlyModule<RenewalPreflightArguments, RenewalPreflightModule.State> {
     /** The state of the renewal. */

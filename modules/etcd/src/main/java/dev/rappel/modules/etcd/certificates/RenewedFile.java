@@ -8,7 +8,9 @@ import dev.rappel.engine.module.FileContent;
  * @param description the description for the plan
  */
 record RenewedFile(HostFile old, FileContent content, String description) {
-    /** Returns the path on the host where the new file is staged until all files are swapped. */
+    /**
+     * Returns the temporary path on the host at which the new file is staged until all files are moved into place.
+     */
     String staged() {
         int slash = old.path().lastIndexOf('/');
         return old.path().substring(0, slash + 1) + "." + old.path().substring(slash + 1) + ".rappel-new";

@@ -29,8 +29,8 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
     private static final int PEM_LINE_LENGTH = 64;
 
     /**
-     * Finds the new files by the paths in the member's options, or by those paths with symbolic
-     * links resolved.
+     * Matches the member's TLS files with their replacements in the local directory. Each file is looked up by its
+     * configured path, or by that path with symbolic links resolved.
      */
     static RenewedMember of(MemberTlsFiles now, Path directory) throws Failure {
         SequencedMap<String, PemReader> given = new LinkedHashMap<>();

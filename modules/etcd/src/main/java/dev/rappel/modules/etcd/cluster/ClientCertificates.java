@@ -76,7 +76,10 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
                 .orElse(wanted);
     }
 
-    /** Java skips the validity check for a pinned certificate, but etcd's clients do not. */
+    /**
+     * Fails if a pinned certificate has expired. Java skips this check for pinned certificates, whereas etcd's
+     * clients do not.
+     */
     private static void requireUnexpired(HostAccess host, String path, X509Certificate shown) throws Failure {
         Instant end = shown.getNotAfter().toInstant();
         if (end.isBefore(Instant.now())) {

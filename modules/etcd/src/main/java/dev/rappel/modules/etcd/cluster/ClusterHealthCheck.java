@@ -26,8 +26,8 @@ public final class ClusterHealthCheck {
     private ClusterHealthCheck() {}
 
     /**
-     * Returns help for a member with corrupt data. No playbook runs while such a member exists, so
-     * a downgrade must be cancelled manually.
+     * Returns instructions for replacing a member with corrupt data. No playbook can run while such a member exists,
+     * so any downgrade in progress must be cancelled manually.
      */
     public static String replaceHelp(ClusterState state, String memberId) {
         return downgrade(state)
@@ -97,7 +97,7 @@ public final class ClusterHealthCheck {
     }
 
     /**
-     * Returns all problems except those of members that do not respond or have no host in the play.
+     * Returns the cluster's problems, excluding those of members that are unresponsive or have no host in the play.
      */
     public static List<ClusterProblem> ofAnswered(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
@@ -143,8 +143,8 @@ public final class ClusterHealthCheck {
     }
 
     /**
-     * Reports hosts without a responding etcd when all members of the cluster were found on other
-     * hosts.
+     * Reports hosts that are not part of the cluster. A host is reported if no etcd responds on it and every member
+     * was found on another host.
      */
     public static List<ClusterProblem> nonMemberHosts(ClusterState state) {
         List<ListedMember> members = state.listed();
@@ -212,7 +212,7 @@ public final class ClusterHealthCheck {
                     missing.size()
                             + " members did not respond, but only "
                             + state.silent().size()
-                            + " hosts of this play are unaccounted for",
+                            + " hosts of this play have no responding member",
                     "add the missing hosts to the inventory"));
         }
     }
@@ -344,7 +344,7 @@ public final class ClusterHealthCheck {
                 .toList();
     }
 
-    /** Help for a member whose data is lost or corrupt. */
+    /** Returns instructions for replacing a member whose data is lost or corrupt. */
     static String replaceHelp(String memberId) {
         return "replace that member, because its data cannot be repaired: etcdctl member remove %s, empty its data directory, etcdctl member add"
                 .formatted(memberId);

@@ -25,15 +25,18 @@ public final class ClusterQuery {
     private ClusterQuery() {}
 
     /**
-     * Queries the cluster formed by the hosts in this host's partition. During planning a recent
-     * result is reused.
+     * Queries the cluster formed by the hosts in this host's partition, which is the group of hosts that the play
+     * treats as one cluster. During planning, a recently cached result is reused.
      */
     public static ClusterState at(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         return DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections));
     }
 
-    /** Whether this host runs only the empty member that a distribution's package starts. */
+    /**
+     * Whether this host runs only a default member, the empty single-member cluster that a distribution's etcd
+     * package starts on installation.
+     */
     public static boolean runsEmptyDefaultMember(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         ClusterState state = includingDefaultMembers(host, connections);
@@ -41,7 +44,9 @@ public final class ClusterQuery {
                 && DefaultMembers.ignoringEmpty(state).on(host.name()).isEmpty();
     }
 
-    /** Like {@link #at}, but reports an empty default member as a cluster of its own. */
+    /**
+     * Like {@link #at}, but reports the empty member started by a distribution's etcd package as a separate cluster.
+     */
     static ClusterState includingDefaultMembers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         if (!host.isPlanning()) {
@@ -56,8 +61,7 @@ public final class ClusterQuery {
     }
 
     /**
-     * Connects to a member that can answer cluster-wide requests: this host's, or another if this
-     * host's is a learner.
+     * Connects to a member that can serve cluster-wide requests. Uses the member on this host unless it is a learner.
      */
     public static EtcdClient voter(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
@@ -128,8 +132,8 @@ public final class ClusterQuery {
     }
 
     /**
-     * Whether listing members is linearizable on this version, which then also reports alarms in
-     * its status.
+     * Whether the member's etcd version serves the member list linearizably. Such versions also report alarms in
+     * their status.
      */
     private static boolean listsWithQuorum(MemberStatus status) {
         return MinorVersion.parse(status.version())

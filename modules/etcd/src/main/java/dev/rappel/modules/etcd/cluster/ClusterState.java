@@ -19,7 +19,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
         units = Map.copyOf(units);
     }
 
-    /** Returns help that points to the member's journal. */
+    /** Returns a hint that tells the operator how to read the member's systemd journal. */
     public String seeJournal(MemberReport member) {
         return "see its journal: journalctl -u " + units.getOrDefault(member.host(), MemberAccess.DEFAULTS.unit());
     }
@@ -65,7 +65,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
         return answered().stream().filter(a -> a.status().id() == id).findFirst();
     }
 
-    /** Returns those of the given hosts that run a healthy voting member. */
+    /** Filters the given hosts to those that run a healthy voting member. */
     public List<HostAccess> voters(List<HostAccess> hosts) {
         return hosts.stream()
                 .filter(h -> on(h.name())
@@ -75,8 +75,8 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
     }
 
     /**
-     * Returns the host to send cluster-wide requests to: this one if it runs a healthy voter,
-     * otherwise the first that does.
+     * Returns the host to send cluster-wide requests to. This is the given host if it runs a healthy voter, and
+     * otherwise the first host that runs one.
      */
     public HostAccess voterHost(HostAccess host) {
         List<HostAccess> voters = voters(host.partitionHosts());

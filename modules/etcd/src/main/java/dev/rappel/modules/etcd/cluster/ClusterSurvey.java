@@ -10,20 +10,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Queries every member of one host's cluster, regardless of which hosts are in the play. Members on
- * hosts of the play are reached over SSH; others, such as those excluded by {@code --limit}, at
- * their client URLs through this host. Members of other clusters are ignored.
+ * Queries every member of one host's cluster, regardless of which hosts are in the play. Members on hosts of the play
+ * are reached over SSH. Other members, such as those excluded by {@code --limit}, are reached at their client URLs
+ * through this host. Members of other clusters are ignored.
  */
 public final class ClusterSurvey {
     /**
-     * Above this many hosts, querying every host on behalf of every host would be too slow
-     * (quadratic).
+     * The largest number of hosts that are all queried at once. Each host runs its own survey, so the cost grows
+     * quadratically.
      */
     private static final int MAX_HOSTS_AT_ONCE = 9;
 
     private ClusterSurvey() {}
 
-    /** The state of the host's cluster; only its own member's report if the cluster is unknown. */
+    /**
+     * Returns the state of the host's cluster. If the cluster cannot be identified, the state contains only the
+     * report of the host's own member.
+     */
     public static ClusterState of(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         if (host.partitionHosts().size() > MAX_HOSTS_AT_ONCE) {
@@ -42,7 +45,7 @@ public final class ClusterSurvey {
         return withRemoteMembers(host, connections, new ClusterState(own, all.units()));
     }
 
-    /** Like {@link ClusterQuery#at}, plus the members that have no host in the play. */
+    /** Like {@link ClusterQuery#at}, but also queries the members that have no host in the play. */
     public static ClusterState beyondPlay(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         ClusterState state = ClusterQuery.at(host, connections);
@@ -50,8 +53,8 @@ public final class ClusterSurvey {
     }
 
     /**
-     * Returns the ID of the host's cluster. An unresponsive member is assigned to the one cluster
-     * that is missing a member of its name.
+     * Returns the ID of the host's cluster. If the host's member is unresponsive, it is assumed to belong to the only
+     * cluster that is missing a member with the same name.
      */
     private static Optional<Long> clusterOf(HostAccess host, MemberAccessByHost connections, ClusterState all)
             throws Failure, InterruptedException {

@@ -10,7 +10,10 @@ import java.util.List;
 final class DefaultMembers {
     private DefaultMembers() {}
 
-    /** Reports hosts whose default member was never written to as hosts without a member. */
+    /**
+     * Returns a copy of the state in which a host is treated as having no member if it runs only a default member
+     * that was never written to.
+     */
     static ClusterState ignoringEmpty(ClusterState state) {
         List<MemberReport.Answered> empty = in(state).stream()
                 .filter(member -> member.status().revision() <= 1)

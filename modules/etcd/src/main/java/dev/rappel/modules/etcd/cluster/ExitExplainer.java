@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Maps the fatal log message of an exited member to a remedy. The first matching entry wins; each
- * cites the etcd source that logs the message.
+ * Maps the fatal log message of an exited member to a remedy. The first matching constant wins. Each constant's
+ * comment cites the etcd source that logs the message.
  */
 enum ExitExplainer {
     /**
@@ -15,8 +15,8 @@ enum ExitExplainer {
     OTHER_DOWNGRADE(
             "not allowed to join when downgrade is enabled",
             "a downgrade is enabled on its cluster, which prevents members of this version from starting. Cancel it"
-                    + " with etcdctl 3.6 or later: etcdctl downgrade cancel (against 3.5 members it reports a timeout but"
-                    + " succeeds). A 3.5 member must then be started once with 3.6 to apply the cancellation"),
+                + " with etcdctl 3.6 or later: etcdctl downgrade cancel (against 3.5 members it reports a timeout but"
+                + " succeeds). A 3.5 member must then be started once with 3.6 to apply the cancellation"),
     /** Logged by 3.4, with the version in the message (membership/cluster.go, detectDowngrade). */
     UNPREPARED_3_4(
             "\\(etcd 3\\.4\\.\\S+ in a cluster of 3\\.5"
@@ -24,8 +24,8 @@ enum ExitExplainer {
             "etcd 3.4 starts on 3.5 data only with next-cluster-version-compatible (since 3.4.32): reinstall 3.5, then"
                     + " downgrade with etcd-downgrade-3.5-to-3.4.yml, which sets it"),
     /**
-     * Detected by the schema check at startup since 3.6 (storage/schema), and from the cluster
-     * version before that.
+     * The binary is older than the data. Since 3.6 the schema check at startup detects this (storage/schema), and
+     * earlier versions detect it from the cluster version.
      */
     OLDER_THAN_DATA(
             JournalExplainer.NEWER_DATA + "|lower than determined cluster version|cannot be downgraded",
@@ -36,11 +36,11 @@ enum ExitExplainer {
     OLDER_THAN_3_5(
             "unsupported storage version",
             "etcd 3.4 cannot read data written by 3.6 or later: reinstall the previous binary"),
-    /** Affects 3.7.0 to 3.7.3; later releases skip such entries. */
+    /** Logged by 3.7.0 to 3.7.3 on Raft log entries written by 3.5. Later releases skip such entries. */
     ENTRIES_OF_3_5(
             "unmarshal should never fail",
             "etcd 3.7.0 to 3.7.3 cannot read log entries that 3.5 wrote: install 3.7.4 or later; or reinstall 3.6,"
-                    + " start it, and upgrade with etcd-downgrade-cancel.yml, which gets past those entries"),
+                    + " start it, and upgrade with etcd-downgrade-cancel.yml, which makes etcd skip those entries"),
     /** Logged by 3.6 on data written through the v2 API (storage/util.go, apply_v2.go). */
     V2_KEYS(
             "detected disallowed (?:custom content in v2store|v2 WAL)",
@@ -79,7 +79,7 @@ enum ExitExplainer {
                 .map(entry -> entry.help);
     }
 
-    /** A holder class, because enum constants cannot refer to the enum's static fields. */
+    /** Holds constants for the enum's constructor arguments, which cannot refer to the enum's own static fields. */
     private static final class Constants {
         static final String PLAYBOOKS_BACK =
                 "etcd-downgrade-cancel.yml, or etcd-back-to-3.6.yml, or etcd-back-to-3.5.yml";

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Extracts from a member's journal the reason why it is not serving. */
+/** Determines from a member's systemd journal why the member is not serving. */
 public final class JournalExplainer {
     private static final int MAX_EVIDENCE_LINES = 20;
     private static final Pattern FATAL =
@@ -25,8 +25,8 @@ public final class JournalExplainer {
     private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
     /**
-     * The field that holds the cause. When a job panics, the message itself omits it (pkg/schedule,
-     * executeJob).
+     * Matches the JSON log field that holds the cause of an error. When a scheduled job panics, the log message
+     * itself omits the cause (pkg/schedule, executeJob).
      */
     private static final Pattern ERROR = Pattern.compile("\"(?:error|panic)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
@@ -134,8 +134,8 @@ public final class JournalExplainer {
     }
 
     /**
-     * The plain-text log of 3.4 marks no line as fatal, so this takes the last line before the
-     * process exited.
+     * Returns the last line logged before the process exited. This is the fallback for the plain-text log of 3.4,
+     * which marks no line as fatal.
      */
     private static Optional<String> lastLineBeforeExit(List<String> log) {
         for (int i = 1; i < log.size(); i++) {

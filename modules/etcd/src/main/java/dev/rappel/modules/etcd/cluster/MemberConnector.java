@@ -81,8 +81,8 @@ public final class MemberConnector {
     }
 
     /**
-     * Obtains a token from a voter, because a learner cannot authenticate users but accepts tokens.
-     * Returns empty if authentication is disabled.
+     * Obtains an auth token from a voter, because a learner accepts tokens but cannot issue them. Returns empty if
+     * authentication is disabled.
      */
     private static Optional<EtcdCredentials> authenticateAtVoter(
             HostAccess learner, MemberAccessByHost connections, EtcdCredentials user, Failure refused)
@@ -143,8 +143,8 @@ public final class MemberConnector {
     }
 
     /**
-     * Returns the Host name for plaintext requests. A member with a {@code host-whitelist} rejects
-     * unlisted names; {@code *} allows all (server/embed/serve.go, accessController).
+     * Returns the Host header value for plaintext requests. A member with a {@code host-whitelist} rejects unlisted
+     * names, unless the list is {@code *} (server/embed/serve.go, accessController).
      */
     static String listedName(RunningMemberOptions running, String name) {
         List<String> listed = running.option("host-whitelist").stream()

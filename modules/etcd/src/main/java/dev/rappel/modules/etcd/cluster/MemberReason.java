@@ -5,7 +5,10 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.RpcReason;
 
-/** Why a member did not answer a query or a read. Summarizes the reasons of the layers below. */
+/**
+ * The reason that a member did not answer a query or a read. Consolidates the lower-level SSH, gRPC and etcd failure
+ * reasons.
+ */
 public enum MemberReason implements Failure.Reason {
     /** systemd reports that the member's unit has no process. */
     NOT_RUNNING,
@@ -22,7 +25,7 @@ public enum MemberReason implements Failure.Reason {
     TLS,
     /** Authentication is enabled, and the credentials are missing, wrong or lack permission. */
     LOGIN_NEEDED,
-    /** There is no SSH connection to its host. */
+    /** There is no SSH connection to the member's host. */
     HOST_UNREACHABLE,
     /** Nothing listens at the address, or a firewall rejects the connection. */
     CONNECTION_REFUSED,

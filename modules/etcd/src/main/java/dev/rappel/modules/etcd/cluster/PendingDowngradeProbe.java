@@ -17,13 +17,13 @@ public final class PendingDowngradeProbe {
     /** The maximum number of attempts to get a definite answer. */
     public static final int MAX_ATTEMPTS = 5;
 
-    /** Help for a pending downgrade; etcdctl 3.5 has no such command. */
+    /** Instructions for cancelling a pending downgrade. They require etcdctl 3.6, because 3.5 lacks the command. */
     public static final String CANCEL_HELP =
             "cancel it with etcdctl 3.6 or later: etcdctl downgrade cancel; the command reports a timeout but succeeds";
 
     private static final MinorVersion V3_5 = new MinorVersion(3, 5);
 
-    /** Members do not respond during an election, which takes a second or two. */
+    /** The delay between attempts. Members do not respond during an election, which takes a second or two. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private PendingDowngradeProbe() {}
@@ -67,7 +67,8 @@ public final class PendingDowngradeProbe {
     }
 
     /**
-     * Whether some members run 3.5 and none runs a later version, which would report the downgrade.
+     * Whether an enabled downgrade would be missing from every member's status. This is the case if some members run
+     * 3.5 and none runs a later version.
      */
     private static boolean hidesDowngrade(ClusterState state) {
         return state.answered().stream().anyMatch(m -> compare(m) == 0)

@@ -26,9 +26,9 @@ public final class QuorumGuard {
     }
 
     /**
-     * The relaxed check for a rollback. A member may be stopped even if it is the leader or has
-     * unhealthy peers, provided that the rest form a quorum or the cluster is already unavailable.
-     * A member that serves no clients may still cast a vote that the quorum needs.
+     * Decides whether a member can be stopped during a rollback, using relaxed rules. The member may be stopped even
+     * if it is the leader or has unhealthy peers, provided that the other members form a quorum or the cluster is
+     * already unavailable. Note that a member that serves no clients may still cast a vote that the quorum needs.
      */
     public static GuardVerdict rollbackVerdict(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {

@@ -32,8 +32,8 @@ final class RebootstrappedMemberCheck {
     }
 
     /**
-     * Also compares the cluster ID, because etcd derives the member ID from the peer URL and may
-     * reuse it.
+     * Whether a listed member is missing from the responding members of its cluster. The cluster ID is compared too,
+     * because etcd derives the member ID from the peer URL and may reuse it.
      */
     private static boolean isAbsent(ClusterState state, MemberReport.Answered of, ListedMember listed) {
         return state.answered().stream()

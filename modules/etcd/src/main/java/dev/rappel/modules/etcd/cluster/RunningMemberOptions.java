@@ -187,7 +187,7 @@ record RunningMemberOptions(
         return options;
     }
 
-    /** Treats a key without a value as unset. */
+    /** Converts a YAML value to a string, treating a key without a value as unset. */
     private static String written(@Nullable Object value) {
         return value == null ? "" : value.toString();
     }

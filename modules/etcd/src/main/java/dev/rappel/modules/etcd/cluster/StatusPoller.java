@@ -15,7 +15,10 @@ import java.util.function.Predicate;
  * times as much load on the members.
  */
 public final class StatusPoller implements AutoCloseable {
-    /** The status does not show everything, so callers run a full query at least this often. */
+    /**
+     * The longest time to poll before returning. A member's status is only part of the cluster state, so callers run
+     * a full query at least this often.
+     */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -43,7 +46,7 @@ public final class StatusPoller implements AutoCloseable {
         return poller;
     }
 
-    /** Waits until the status of every member matches, for at most one second. */
+    /** Waits up to one second for the status of every member to satisfy the condition. */
     public void awaitMatch() throws InterruptedException {
         Countdown countdown = new Countdown(MAX_WAIT);
         do {
@@ -52,8 +55,8 @@ public final class StatusPoller implements AutoCloseable {
     }
 
     /**
-     * Stops at the first mismatch, because the awaited change reaches all members at about the same
-     * time.
+     * Whether the status of every member satisfies the condition. Stops at the first mismatch, because the awaited
+     * change reaches all members at about the same time.
      */
     private boolean allMatch() throws InterruptedException {
         try {

@@ -1,7 +1,8 @@
 package dev.rappel.modules.etcd.cluster;
 
 /**
- * Module arguments that include the member connection settings, which the service guard also uses.
+ * Module arguments that include the member connection settings. The quorum check that runs before a member is stopped
+ * uses the same settings.
  */
 public interface WithMemberAccess {
     MemberAccess access();

@@ -14,13 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the file edits for a configuration change. Files owned by a package or parsed by a shell
- * are never edited; a systemd drop-in overrides them. New options also go into the drop-in, as
- * environment variables, so that the user's files need not change.
+ * Computes the file edits for a configuration change. Files that are owned by a package or parsed by a shell are
+ * overridden with a systemd drop-in instead of being edited. New options also go into the drop-in, as environment
+ * variables, so that the user's files need not change.
  */
 final class ConfigFileRewriter {
     /**
-     * Sorts after numbered drop-ins and that of {@code systemctl edit}, because the last one wins.
+     * The file name of the drop-in. It sorts after numbered drop-ins and the one created by {@code systemctl edit},
+     * so its settings take precedence.
      */
     static final String DROP_IN = "zz-rappel.conf";
 
@@ -67,7 +68,10 @@ final class ConfigFileRewriter {
         }
     }
 
-    /** Adds a key to its parent mapping, or removes an empty parent so that it can be recreated. */
+    /**
+     * Adds a nested key to its parent YAML mapping. If the parent is empty, removes the parent instead so that it can
+     * be recreated with the key.
+     */
     private void addToMapping(ReplacementOption given) {
         sibling(given.key())
                 .ifPresentOrElse(
@@ -262,7 +266,10 @@ final class ConfigFileRewriter {
         return given.key().substring(given.key().indexOf('.') + 1) + ": " + given.yaml();
     }
 
-    /** Returns an existing key in the same nested mapping; empty for a top-level key. */
+    /**
+     * Returns an existing key in the same nested mapping as the given key, or empty if the given key is at the top
+     * level.
+     */
     private Optional<SettingLocation.FileKey> sibling(String key) {
         String section = key.substring(0, key.indexOf('.') + 1);
         return section.isEmpty()

@@ -68,8 +68,8 @@ public final class ConfigTranslator {
 
     private ConfigTranslation translate() {
         config.parseError()
-                .ifPresent(why -> refusals.add(
-                        new Refusal("the configuration", config.source().unit(), why, "fix that and try again")));
+                .ifPresent(why -> refusals.add(new Refusal(
+                        "the configuration", config.source().unit(), why, "fix the configuration and try again")));
         for (ConfigSetting setting : config.settings()) {
             if (setting.name().equals("feature-gates")) {
                 outcomes.add(gates(setting));
@@ -134,8 +134,8 @@ public final class ConfigTranslator {
     }
 
     /**
-     * Whether an upgrade can leave the setting alone: a variable that holds the default and that
-     * the newer version ignores. A downgrade leaves such variables alone too.
+     * Whether an upgrade can leave the setting unchanged because it is an environment variable that has the default
+     * value and that the newer version ignores. Downgrades also leave such variables unchanged.
      */
     private boolean isIdle(ConfigSetting setting) {
         return to.compareTo(from) > 0
@@ -250,7 +250,10 @@ public final class ConfigTranslator {
         return new Outcome(setting, true, instead);
     }
 
-    /** Expands umbrella gates into individual ones. An explicitly set gate takes precedence. */
+    /**
+     * Expands feature gates that stand for a group of gates into the individual gates. An explicitly set gate takes
+     * precedence.
+     */
     private Map<String, String> expandGates(Map<String, String> explicit) {
         Map<String, String> all = new LinkedHashMap<>(explicit);
         explicit.forEach((gate, value) -> rules.gate(gate)
@@ -293,7 +296,7 @@ public final class ConfigTranslator {
                         List.of(given("feature-gates", Optional.of(FeatureGatesFormat.write(all))))));
     }
 
-    /** The options that must be set because their default changes. */
+    /** Returns the options that must be set explicitly because their default differs in the target version. */
     private List<ReplacementOption> pins() {
         List<ReplacementOption> pins = new ArrayList<>();
         boolean file = config.configFile().isPresent();

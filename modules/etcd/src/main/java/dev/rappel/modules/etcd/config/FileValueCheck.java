@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds a value of the wrong type in a configuration file, which makes etcd exit with "cannot
- * unmarshal string into Go struct field". {@code etcd --version} validates flags but does not read
- * the file.
+ * Detects values of the wrong type in a configuration file, which make etcd exit with "cannot unmarshal string into
+ * Go struct field". This check is needed because {@code etcd --version} validates flags but does not read the file.
  */
 public final class FileValueCheck {
     private static final Pattern NUMBER =

@@ -127,8 +127,8 @@ public record MemberConfig(
         }
 
         /**
-         * Returns the options that the wrapper, not the unit, exported to the process. They are
-         * treated as flags, which take precedence over variables.
+         * Returns the options that the wrapper script exported as environment variables, excluding those set by the
+         * unit. They are treated as flags, which take precedence over variables.
          */
         private List<ConfigSetting> exported(ConfigSources.Running process, List<ConfigSetting> flags, String path) {
             Map<String, String> unitVariables = environment.values();
@@ -244,8 +244,8 @@ public record MemberConfig(
         }
 
         /**
-         * Parses the flags in a variable's value, split by systemd's quoting rules. They are
-         * editable only if the raw text in the file splits the same way.
+         * Parses the flags in a variable's value, split by systemd's quoting rules. The flags can be edited only if
+         * the raw text in the file splits into the same arguments.
          */
         private static List<ConfigSetting> flagsIn(UnitEnvironment.Assigned given) {
             SettingLocation place = given.place();

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Removes options from a member's configuration. An empty value is not the same: etcd reads it as a
- * list of one item.
+ * Removes options from a member's configuration. Setting an option to an empty value is not equivalent, because etcd
+ * reads that as a list with one item.
  */
 public final class OptionRemover {
     private OptionRemover() {}
 
-    /** Removes every occurrence of the options that have a value and whose name matches. */
+    /** Removes every occurrence of each matching option that has a value. */
     public static ConfigTranslation remove(MemberConfig config, MinorVersion minor, Predicate<String> names) {
         List<ConfigTranslator.Outcome> outcomes = config.settings().stream()
                 .map(setting -> new ConfigTranslator.Outcome(

@@ -56,8 +56,8 @@ record ReplacementOption(String name, String key, Optional<String> value, String
     }
 
     /**
-     * Returns the value as a configuration file needs it; a duration such as {@code 5s} becomes
-     * nanoseconds.
+     * Returns the value in the format of the configuration file. For example, a duration such as {@code 5s} is
+     * converted to nanoseconds.
      */
     String fileValue() {
         String text = value.orElse("");

@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Expands specifiers and variables as systemd does, leaving unknown ones unexpanded. */
+/**
+ * Expands unit specifiers (such as {@code %H}) and environment variables as systemd does. Unknown ones are left
+ * unexpanded.
+ */
 final class SpecifierExpansion {
     /** The specifiers that have the same value in every system unit. */
     private static final Map<String, String> FIXED_SPECIFIERS = Map.of(

@@ -34,8 +34,8 @@ record TextEdit(String path, int start, int end, String replacement) {
     }
 
     /**
-     * Merges two deletions at the start of a variable. Both cover the space between the flags, so
-     * the space after them must be removed as well.
+     * Merges two overlapping deletions, which occur when adjacent flags are removed from the start of a variable's
+     * value. Both deletions cover the space between the flags, so the space after the second flag is removed as well.
      */
     private TextEdit with(TextEdit next, String text) {
         if (!replacement.isEmpty() || !next.replacement.isEmpty()) {

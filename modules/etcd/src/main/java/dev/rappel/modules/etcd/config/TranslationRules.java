@@ -22,7 +22,7 @@ record TranslationRules(List<Rule> all) {
         GATE,
         /** Removes a feature gate. */
         DROP_GATE,
-        /** Expands an umbrella feature gate into individual ones. */
+        /** Expands a feature gate that stands for a group of gates into the individual gates. */
         ALL_GATES,
         /** Refuses the translation if the feature gate is enabled. */
         REFUSE_GATE,
@@ -35,15 +35,15 @@ record TranslationRules(List<Rule> all) {
         /** Sets the option explicitly if it is unset, because its default changes. */
         PIN,
         /**
-         * Like {@link #PIN}, but only in a configuration file that sets the {@code from} option, if
-         * any.
+         * Like {@link #PIN}, but applies only to members that use a configuration file. If the rule names a {@code
+         * from} option, the file must also set that option.
          */
         PIN_FILE,
         /** Like {@link #PIN}, for an option that the target version needs in order to start. */
         STAY
     }
 
-    /** One row: {@code from} and {@code to} may be {@code name=value}. */
+    /** A row of the translation table. Both {@code from} and {@code to} may have the form {@code name=value}. */
     record Rule(Op op, String from, String to, String why) {
         String toName() {
             return to.contains("=") ? to.substring(0, to.indexOf('=')) : to;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class UnappliedConfigCheck {
     /**
-     * The variables that etcd and the Go runtime read. No others are collected from the process.
+     * Matches the environment variables that etcd and the Go runtime read. Only these are collected from the process.
      */
     private static final Pattern RELEVANT_VARIABLE = Pattern.compile("ETCD_.*|GO[A-Z].*");
 

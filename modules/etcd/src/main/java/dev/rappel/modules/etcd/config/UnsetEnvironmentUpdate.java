@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps {@code UnsetEnvironment=}, which overrides every assignment, consistent with a translation.
+ * Updates a unit's {@code UnsetEnvironment=} directive, which overrides every assignment, to match the translated
+ * configuration.
  *
  * @param kept the variables that are set afterwards
  * @param removed the variables that are removed
@@ -27,9 +28,7 @@ record UnsetEnvironmentUpdate(Set<String> kept, Set<String> removed) {
         return new UnsetEnvironmentUpdate(here, gone);
     }
 
-    /**
-     * Returns the removed variables that a package-owned unit sets, which the drop-in must unset.
-     */
+    /** Returns the variables that the drop-in must unset because a package-owned unit still sets them. */
     List<String> over(ParsedUnitFile unit) {
         return removed.stream()
                 .filter(name -> unit.variables().stream().anyMatch(v -> v.startsWith(name + "=")))

@@ -171,8 +171,8 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     /**
-     * There is no automatic undo: members that are already downgraded need it to stay enabled.
-     * Cancelling takes an explicit {@code cancelled} task.
+     * Offers no automatic undo, because members that are already downgraded need the downgrade to stay enabled. To
+     * cancel a downgrade, run a task with the state {@code cancelled}.
      */
     @Override
     public Undo undo(ClusterState before, ModuleCall<DowngradeArguments> call, Change.Some<ClusterState> change) {

@@ -13,9 +13,7 @@ import java.util.Optional;
 final class DowngradeProgress {
     private DowngradeProgress() {}
 
-    /**
-     * Returns what is still missing before the members can be restarted with the target version.
-     */
+    /** Returns the unmet conditions for restarting the members with the target version. */
     static List<ClusterProblem> untilEnabled(ClusterState state, MinorVersion target) {
         List<ClusterProblem> found = silent(state);
         for (MemberReport.Answered a : state.answered()) {
@@ -37,7 +35,7 @@ final class DowngradeProgress {
         return found;
     }
 
-    /** Returns what is still missing before the downgrade is finished. */
+    /** Returns the unmet conditions for the downgrade to be finished. */
     static List<ClusterProblem> untilFinished(ClusterState state, MinorVersion target) {
         List<ClusterProblem> found = silent(state);
         for (MemberReport.Answered a : state.answered()) {
@@ -120,7 +118,8 @@ final class DowngradeProgress {
     }
 
     /**
-     * Whether this server version reports its storage version, as all that {@link #hasProtocol} do.
+     * Whether this server version reports its storage version. This holds for every version for which {@link
+     * #hasProtocol} is true.
      */
     static boolean reportsStorageVersion(String version) {
         return MinorVersion.parse(version)

@@ -111,8 +111,8 @@ final class DowngradeSwitch {
     }
 
     /**
-     * Forces a log entry, which an idle cluster needs to lower its version. A write rejected by an
-     * alarm works too.
+     * Appends a Raft log entry, without which an idle cluster does not lower its version. The write has this effect
+     * even if an active alarm rejects it.
      */
     private static void nudge(EtcdClient rpc) throws InterruptedException {
         try {
@@ -163,9 +163,9 @@ final class DowngradeSwitch {
     }
 
     /**
-     * Ends the downgrade once all members run the target version. The leader also does this every
-     * {@code downgrade-check-time} (default 5 s; 0 disables it), so for a target too old to respond
-     * to the request, this waits for the leader.
+     * Ends the downgrade once all members run the target version. If that version is too old to respond to the
+     * request, waits for the leader to end the downgrade, which it attempts every {@code downgrade-check-time} (5 s
+     * by default, never if 0).
      */
     void finish(MinorVersion target) throws Failure, InterruptedException {
         ClusterState first = DowngradeStateQuery.at(host, connections);

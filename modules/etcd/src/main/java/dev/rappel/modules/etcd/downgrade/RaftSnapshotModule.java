@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /** Forces every member to write a Raft snapshot from which the rollback version can start. */
 public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, RaftSnapshotModule.State> {
     /**
-     * The version that writes the unreadable log entries. Enabling a downgrade to it forces the
-     * snapshots.
+     * The etcd version whose log entries 3.7.0 to 3.7.3 cannot read. Enabling a downgrade to this version forces
+     * every member to write a snapshot.
      */
     private static final MinorVersion OLD = new MinorVersion(3, 5);
 
@@ -106,7 +106,7 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
         return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
     }
 
-    /** Assumes the oldest patch release when the actual one is unknown. */
+    /** Returns the oldest patch release of a minor version, which is assumed when the actual release is unknown. */
     private static VersionNumber oldest(MinorVersion minor) {
         return VersionNumber.parse(minor + ".0").orElseThrow();
     }

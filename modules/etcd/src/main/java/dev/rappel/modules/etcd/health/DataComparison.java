@@ -30,13 +30,13 @@ import java.util.Optional;
  */
 public record DataComparison(List<ClusterProblem> findings, long revision, long keys) {
     /**
-     * Requests a hash of all the member's data. For a compacted revision, members may return the
-     * hash cached at that compaction, which members restarted since then lack; this hash is always
-     * recomputed (server/storage/mvcc/hash.go, HashByRev, since 3.5.5).
+     * The revision number that requests a hash of all of a member's data, which etcd always recomputes. For a
+     * compacted revision, a member may instead return the hash that it cached during the compaction, and a member
+     * that has restarted since then no longer has that hash (server/storage/mvcc/hash.go, HashByRev, since 3.5.5).
      */
     private static final long NEWEST = 0;
 
-    /** How long a compaction may prevent the comparison. */
+    /** How long to keep retrying while compactions prevent the comparison. */
     private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(1);
 
     /** A comparison that takes longer than this indicates a large database. */
@@ -51,7 +51,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     }
 
     /**
-     * Compares the members before an operation relies on one member's data.
+     * Verifies that all members hold the same data, before an operation relies on a single member's copy.
      *
      * @param deadline the timeout for each member's hash
      */
@@ -67,7 +67,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     }
 
     /**
-     * Compares the voters; a learner does not serve hash requests.
+     * Compares the data of the voting members. Learners are skipped because they do not serve hash requests.
      *
      * @param deadline the timeout for each member's hash
      */
@@ -85,9 +85,9 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     }
 
     /**
-     * Whether to retry an inconclusive comparison immediately, regardless of the caller's timeout.
-     * Kubernetes compacts every five minutes, and hashing several gigabytes takes much of that; a
-     * retry that starts right after a compaction finishes before the next. Pure.
+     * Whether to retry an inconclusive comparison immediately, regardless of the caller's timeout. Kubernetes
+     * compacts every five minutes, and hashing several gigabytes takes up much of that interval. A retry that starts
+     * right after one compaction can finish before the next. Has no side effects.
      *
      * @param tries the number of attempts so far
      */
@@ -157,18 +157,18 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
         }
     }
 
-    /** The reason why two hashes cannot be compared; pure. */
+    /** Returns the problem that prevents two hashes from being compared, if any. Has no side effects. */
     static Optional<ClusterProblem> incomparable(String host, DataHash hash, DataHash first, boolean newest) {
         if (hash.compactRevision() != first.compactRevision()) {
             return Optional.of(compacted(host));
         }
         return newest && hash.revision() != first.revision()
                 ? Optional.of(new ClusterProblem(
-                        host, "it received writes during the comparison", "wait: the comparison is retried"))
+                        host, "it received writes during the comparison", "wait for the comparison to be retried"))
                 : Optional.empty();
     }
 
-    /** Orders the hosts leader last, because hashing stalls a member's clients. */
+    /** Sorts the hosts so that the leader comes last, because hashing stalls a member's clients. */
     private static List<HostAccess> leaderLast(ClusterState cluster, List<HostAccess> hosts) {
         Optional<String> leader = cluster.leader().map(MemberReport::host);
         return hosts.stream()
@@ -179,10 +179,10 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
 
     private static ClusterProblem compacted(String host) {
         return new ClusterProblem(
-                host, "it compacted its data during the comparison", "wait: the comparison is retried");
+                host, "it compacted its data during the comparison", "wait for the comparison to be retried");
     }
 
-    /** Fails if the revision is lower than before, which means that writes were lost; pure. */
+    /** Fails if the revision is lower than before, which means that writes were lost. */
     void checkNoWritesLost(long before) throws Failure {
         failIfAny(
                 "writes are lost",
@@ -202,7 +202,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
         }
     }
 
-    /** Returns the hosts whose hash differs from the most common one; pure. */
+    /** Returns a problem for each host whose hash differs from the most common one. Has no side effects. */
     static List<ClusterProblem> differences(
             ClusterState cluster, List<String> hosts, List<DataHash> hashes, long revision) {
         List<Integer> data = hashes.stream().map(DataHash::hash).toList();

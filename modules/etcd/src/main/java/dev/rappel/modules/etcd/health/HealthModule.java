@@ -41,9 +41,9 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
-     * After a partition, a member detects dead connections within 5 seconds and allows 2 seconds
-     * for a new one (rafthttp/peer.go, ConnReadTimeout; ServerConfig, peerDialTimeout); an election
-     * takes another second or two.
+     * How long to wait for a leader to be elected. After a network partition, a member detects dead connections
+     * within 5 seconds and allows 2 seconds for a new one (rafthttp/peer.go, ConnReadTimeout; ServerConfig,
+     * peerDialTimeout). The election takes another second or two.
      */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -104,8 +104,8 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     }
 
     /**
-     * Returns the problems, preceded by a line on whether the cluster still serves. With {@code
-     * quorum}, unresponsive members count only if the quorum is lost.
+     * Returns the cluster's problems, preceded by an entry that states whether the cluster still serves requests. If
+     * the {@code quorum} argument is set, unresponsive members are reported only when the quorum is lost.
      */
     static List<ClusterProblem> findings(ClusterState cluster, HealthArguments args) {
         List<ClusterProblem> findings = args.quorum() && cluster.hasQuorum()
@@ -124,8 +124,9 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     }
 
     /**
-     * A check that waits for all members follows a change, so it also probes their peer
-     * connections. The check before a change does not: that change may be the repair.
+     * Returns the cluster's problems. A check that waits for all members runs after a change, so it also probes their
+     * peer connections. A check that runs before a change skips the probe, because the change may be what repairs
+     * those connections.
      */
     private static List<ClusterProblem> problems(
             HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)

@@ -4,7 +4,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
 
-/** The specifications of the read-only modules. */
+/** The specifications of the read-only modules in this package. */
 public final class HealthSpecs {
     private HealthSpecs() {}
 

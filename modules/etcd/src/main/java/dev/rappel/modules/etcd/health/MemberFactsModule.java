@@ -17,9 +17,11 @@ import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Optional;
 
-/** The status of a member, as facts about its host. */
+/** Gathers the status of a member and publishes it as host facts. */
 public final class MemberFactsModule implements Module<MemberFactsArguments, MemberFactsModule.State> {
     /**
+     * The observed state of the member.
+     *
      * @param status empty if the member does not answer
      * @param clusterVersion the cluster version that the members have agreed on
      */

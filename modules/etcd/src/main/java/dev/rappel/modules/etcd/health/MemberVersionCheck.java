@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Checks that the whole cluster is at one version; pure. */
+/** Checks that the whole cluster is at the same version. Has no side effects. */
 final class MemberVersionCheck {
     private MemberVersionCheck() {}
 
@@ -49,7 +49,7 @@ final class MemberVersionCheck {
         return found;
     }
 
-    /** Reports a problem if the member ids differ from the earlier ones. */
+    /** Reports a problem if the set of member IDs has changed since it was recorded. */
     static List<ClusterProblem> others(ClusterState state, String before) {
         String now = state.listed().stream()
                 .map(l -> MemberStatus.hex(l.id()))

@@ -24,6 +24,8 @@ public final class Poller {
     }
 
     /**
+     * Polls at a fixed interval until no problems remain.
+     *
      * @param pause the interval between polls
      * @param timeoutMessage the failure message if problems remain at the timeout
      */
@@ -33,6 +35,8 @@ public final class Poller {
     }
 
     /**
+     * Polls until no problems remain, using a custom wait between polls.
+     *
      * @param rest waits between polls
      * @param timeoutMessage the failure message if problems remain at the timeout
      */

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class VerifyModule implements ReadOnlyModule<VerifyArguments, VerifyModule.State> {
     private static final String KEYS = "keys";
 
-    /** The problems that are left, and the number of keys. */
+    /** The remaining problems and the number of keys in the cluster. */
     public record State(List<ClusterProblem> findings, long keys) {
         public State {
             findings = List.copyOf(findings);

@@ -30,17 +30,17 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** How long to keep watching after etcd reports that the transfer failed. */
+    /** How long to keep polling for a new leader after etcd reports that the transfer failed. */
     private static final Duration GRACE_AFTER_ERROR = Duration.ofSeconds(1);
 
-    /** The maximum number of transfers when leadership keeps returning. */
+    /** The maximum number of transfers to attempt if the member keeps being re-elected. */
     private static final int MAX_ATTEMPTS = 3;
 
     private static final String STATUS_HELP = "check the cluster: etcdctl endpoint status --cluster";
 
     private record Transfer() implements Effect {}
 
-    /** Returns the act that represents a transfer in plans and journals. */
+    /** Returns the action that represents a leadership transfer in the plan and in the run's journal. */
     public static Act act(Optional<VersionNumber> wanted) {
         return Act.quiet(
                         Act.Kind.CHANGE,
@@ -95,10 +95,10 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
     }
 
     /**
-     * Requests one transfer. Returns true if leadership moved, and false if it has already
-     * returned.
+     * Requests a single transfer. Returns true if leadership moved, and false if this member has already been
+     * re-elected.
      *
-     * @throws Failure if it did not move; etcd's own error is reported only then, because a busy
+     * @throws Failure if leadership did not move. An error from etcd is reported only in this case, because a busy
      *     member may respond late and still complete the transfer
      */
     static boolean tryTransfer(HostAccess host, EtcdClient rpc, long successor, long term)

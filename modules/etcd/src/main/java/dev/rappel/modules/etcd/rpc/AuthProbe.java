@@ -27,7 +27,10 @@ final class AuthProbe {
         }
     }
 
-    /** Falls back to an unauthenticated read, because 3.4 has no AuthStatus call. */
+    /**
+     * Infers the authentication status from an unauthenticated read. This is the fallback for 3.4, which has no
+     * AuthStatus call.
+     */
     private AuthStatus byRead() throws InterruptedException {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("rappel"))
@@ -42,7 +45,9 @@ final class AuthProbe {
         }
     }
 
-    /** etcd rejects a user only when authentication is enabled. */
+    /**
+     * Infers the authentication status from a failed call. etcd rejects a user only when authentication is enabled.
+     */
     private static AuthStatus fromFailure(Failure failure) {
         boolean rejected = failure.is(RpcReason.ACCESS_DENIED)
                 || (failure.reason() instanceof EtcdError error && error.isAuthRejection());

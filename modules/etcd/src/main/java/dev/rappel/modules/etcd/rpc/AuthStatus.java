@@ -7,7 +7,7 @@ public enum AuthStatus {
     /** The response was inconclusive. Must not be treated as {@link #OFF}. */
     UNKNOWN;
 
-    /** Help for missing or wrong credentials. */
+    /** The hint shown when credentials are missing or wrong. */
     public static final String CREDENTIALS_HELP =
             "set etcd_auth_user and etcd_auth_password to a user with the root role, in the inventory or with -e";
 }

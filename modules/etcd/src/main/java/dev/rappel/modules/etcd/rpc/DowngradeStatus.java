@@ -10,10 +10,10 @@ public enum DowngradeStatus {
     UNKNOWN;
 
     /**
-     * Interprets the error of {@link DowngradeAction#VALIDATE} for the previous minor version. etcd
-     * checks the target first, then for an enabled downgrade (v3.5.33:
-     * server/etcdserver/v3_server.go, downgradeValidate). An invalid target means that the cluster
-     * version has dropped since it was read, which happens only when no downgrade is enabled.
+     * Derives the status from the error that {@link DowngradeAction#VALIDATE} returns for the previous minor version.
+     * etcd first validates the target and then checks for an enabled downgrade (v3.5.33:
+     * server/etcdserver/v3_server.go, downgradeValidate). An invalid target means that the cluster version has
+     * dropped since it was read, which happens only when no downgrade is enabled.
      */
     static DowngradeStatus of(Failure refused) {
         if (refused.is(EtcdError.DOWNGRADE_IN_PROGRESS)) {

@@ -183,8 +183,8 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * Lists the cluster's members. The result is linearizable since 3.5, and this member's local
-     * view before that.
+     * Lists the cluster's members. Since etcd 3.5 the result is linearizable. Earlier versions return the member's
+     * local view.
      */
     public List<ListedMember> members() throws Failure, InterruptedException {
         return members(CALL_TIMEOUT);
@@ -227,7 +227,7 @@ public final class EtcdClient implements AutoCloseable {
         var _ = callCluster("remove the member " + MemberStatus.hex(member), stub -> stub.memberRemove(request));
     }
 
-    /** Uses the longer timeout, because a membership change waits for the quorum to commit it. */
+    /** Makes a membership call. It uses the longer timeout because the change must be committed by a quorum. */
     private <A> A callCluster(String asked, Function<ClusterGrpc.ClusterBlockingStub, A> work)
             throws Failure, InterruptedException {
         return connection.ask(asked, ClusterGrpc::newBlockingStub, FIRST_CALL_TIMEOUT, work);
@@ -371,9 +371,9 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * Validates, enables or cancels a downgrade. The response proves little (a cancel always
-     * succeeds), so callers must check {@link MemberStatus#downgrade} afterwards. A 3.5 member
-     * applies ENABLE and CANCEL but never responds.
+     * Validates, enables or cancels a downgrade. The response is unreliable (for example, a cancel request always
+     * succeeds), so callers must check {@link MemberStatus#downgrade} afterwards. A 3.5 member applies ENABLE and
+     * CANCEL but never responds.
      *
      * @param target a minor version, such as {@code 3.6}
      */

@@ -200,7 +200,10 @@ final class GrpcConnection implements AutoCloseable {
         bare.resetConnectBackoff();
     }
 
-    /** Returns the underlying bridge, for other protocols served at the same address. */
+    /**
+     * Returns the bridge between Netty and the SSH tunnel, so that other protocols served at the same address can
+     * share it.
+     */
     NettyBridge bridge() {
         return bridge;
     }

@@ -14,7 +14,7 @@ public record MemberAlarm(long member, String kind) {
 
     private static final String NO_SPACE = "NOSPACE";
 
-    /** Recognizes CORRUPT by its number, because jetcd's enum lacks it. */
+    /** Converts an alarm from jetcd. CORRUPT is recognized by its number, because jetcd's enum lacks it. */
     static MemberAlarm of(AlarmMember alarm) {
         return new MemberAlarm(
                 alarm.getMemberID(),

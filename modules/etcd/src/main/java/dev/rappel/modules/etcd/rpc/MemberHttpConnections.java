@@ -10,7 +10,7 @@ import java.util.Optional;
 final class MemberHttpConnections {
     private MemberHttpConnections() {}
 
-    /** Creates a connection that shares the bridge of the member's gRPC connection. */
+    /** Creates an HTTP connection that reaches the member through the same tunnel bridge as its gRPC connection. */
     static HttpConnection shared(NettyBridge bridge, RpcFailureExplainer explainer, Endpoint endpoint) {
         return new HttpConnection(bridge, server(endpoint), failures(explainer), () -> {});
     }

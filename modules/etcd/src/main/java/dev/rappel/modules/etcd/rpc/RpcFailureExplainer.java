@@ -53,7 +53,7 @@ final class RpcFailureExplainer {
             case DEADLINE_EXCEEDED ->
                 Failure.of(Failure.Kind.FAILED, what)
                         .why("timed out")
-                        .help("check whether the cluster has a leader, and the member's" + " journal")
+                        .help("check that the cluster has a leader, and inspect the member's journal")
                         .cause(thrown);
             case UNAVAILABLE ->
                 Failure.of(Failure.Kind.FAILED, what)

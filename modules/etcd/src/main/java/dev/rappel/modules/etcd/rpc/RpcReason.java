@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd.rpc;
 
 import dev.rappel.engine.text.Failure;
 
-/** Why a call to a member failed without an {@link EtcdError}. */
+/** The reason that a call to a member failed, for failures other than an {@link EtcdError}. */
 public enum RpcReason implements Failure.Reason {
     /** The connection was accepted, but the call or the TLS handshake was not answered in time. */
     TIMEOUT,
@@ -12,8 +12,8 @@ public enum RpcReason implements Failure.Reason {
     CONNECTION_CLOSED,
     /** The TLS handshake failed, or the certificates for it are unusable. */
     TLS,
-    /** gRPC's {@code UNAUTHENTICATED} or {@code PERMISSION_DENIED}, as from a proxy. */
+    /** gRPC returned {@code UNAUTHENTICATED} or {@code PERMISSION_DENIED}, for example from a proxy. */
     ACCESS_DENIED,
-    /** This version of etcd does not have the call. */
+    /** This version of etcd does not implement the call. */
     UNIMPLEMENTED,
 }

@@ -5,15 +5,12 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 
-/**
- * Adds help to timeouts of calls whose duration grows with the data and whose limit is
- * configurable.
- */
+/** Adds a hint on raising the timeout to the failures of calls that take longer on larger databases. */
 public final class TimeLimitHelp {
     private TimeLimitHelp() {}
 
     /**
-     * If the failure is a timeout, adds the limit and how to raise it.
+     * If the failure is a timeout, adds the current limit and a hint on how to raise it.
      *
      * @param variable the variable that sets the limit
      */

@@ -39,7 +39,7 @@ public record BackendSummary(
         alarms = List.copyOf(alarms);
     }
 
-    /** Reads the summary, touching only a few pages regardless of the database's size. */
+    /** Reads the summary. Only a few pages are read, regardless of the database's size. */
     public static BackendSummary read(Source source, long length) throws IOException {
         try {
             BoltTree tree = BoltTree.open(source, length);
@@ -64,7 +64,8 @@ public record BackendSummary(
     }
 
     /**
-     * A stored revision begins with its main part, big-endian (server/storage/mvcc/revision.go).
+     * Decodes the main revision, which a stored revision holds as a big-endian number in its first bytes
+     * (server/storage/mvcc/revision.go).
      */
     private static long revision(Optional<byte[]> stored) {
         return stored.map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(1L);

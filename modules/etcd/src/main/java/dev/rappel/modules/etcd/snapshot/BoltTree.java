@@ -25,7 +25,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
     private static final int LEAF = 2;
     private static final int BRANCH = 1;
 
-    /** Exceeds the depth of any real tree; guards against cycles. */
+    /** A depth limit that guards against cycles. No valid tree is this deep. */
     private static final int MAX_DEPTH = 32;
 
     /** Opens the tree of the newest transaction. */
@@ -39,9 +39,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
         visit(page(root), MAX_DEPTH, (_, bucket) -> visit(first(bucket), MAX_DEPTH, (_, _) -> {}));
     }
 
-    /**
-     * Visits the entries of a bucket in the order of their keys; none if there is no such bucket.
-     */
+    /** Visits the entries of a bucket in key order. Does nothing if the bucket does not exist. */
     void forEach(String bucket, Visitor visitor) throws IOException {
         Optional<Page> page = bucket(bucket);
         if (page.isPresent()) {

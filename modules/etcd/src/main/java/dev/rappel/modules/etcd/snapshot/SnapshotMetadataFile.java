@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The JSON file next to a snapshot that describes its origin and how to restore it.
+ * The JSON file stored alongside a snapshot, which describes where the snapshot came from and how to restore it.
  *
  * @param snapshot the snapshot file
  */

@@ -25,9 +25,10 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
     /**
      * The state of this run's snapshot.
      *
-     * @param taken the snapshot's result fields; empty until it is taken
-     * @param trouble why it fails verification, if it does
-     * @param noPlace why it cannot be saved in the directory; checked only before it is taken
+     * @param taken the snapshot's result fields; empty until the snapshot is taken
+     * @param trouble the verification error, if any
+     * @param noPlace the reason that the snapshot cannot be saved in the directory, if any; checked only before it is
+     *     taken
      */
     public record State(Optional<Value.MapValue> taken, Optional<String> trouble, Optional<String> noPlace) {}
 
@@ -84,9 +85,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
         });
     }
 
-    /**
-     * Returns the database size, or 0 if the member does not respond, which other checks report.
-     */
+    /** Returns the database size, or 0 if the member does not respond. Other checks report unresponsive members. */
     private static long size(HostAccess host, ModuleCall<SnapshotArguments> call) throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
             return rpc.status().dbSize();
@@ -122,7 +121,10 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                 Set.of("path", "sha256", "size", "revision"));
     }
 
-    /** The data, and even the version, may have changed since the interrupted run. */
+    /**
+     * A resumed run takes a new snapshot, because the data and even the version may have changed since the
+     * interruption.
+     */
     @Override
     public boolean repeatsOnResume() {
         return true;

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  */
 final class SnapshotRetention {
     /**
-     * Orders by revision, because the clock that names the files may have been set back. The name
-     * breaks ties, as on an idle cluster.
+     * Orders snapshots by revision rather than by the timestamp in their names, because the clock may have been set
+     * back. The file name breaks ties, which occur on an idle cluster.
      */
     private static final Comparator<Path> NEWEST_FIRST = Comparator.comparingLong(
                     (Path f) -> new SnapshotMetadataFile(f).revision())

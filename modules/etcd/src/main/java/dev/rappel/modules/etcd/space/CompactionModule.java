@@ -21,7 +21,7 @@ import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
 import java.util.List;
 import java.util.Set;
 
-/** Compacts the history of the cluster. */
+/** Compacts the cluster's key-value history. */
 public final class CompactionModule implements Module<CompactionArguments, CompactionModule.State> {
     /**
      * The state of the history.

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How much of its quota a member's database file takes.
+ * The size of a member's database file relative to its quota.
  *
  * @param quota in bytes; always positive
  * @param uncompacted the number of revisions since the last compaction
@@ -41,7 +41,10 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         }
     }
 
-    /** Takes the quota from the metrics, because the status includes it only since 3.6. */
+    /**
+     * Builds the usage from a member's status and metrics. The quota is read from the metrics because the status
+     * includes it only since 3.6.
+     */
     static Optional<DatabaseUsage> of(String host, MemberStatus status, String metrics) {
         long quota = gauge(metrics, "etcd_server_quota_backend_bytes");
         long compacted = Math.max(1, gauge(metrics, "etcd_debugging_mvcc_compact_revision"));
@@ -60,12 +63,18 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         return percent() >= WARNING_PERCENT;
     }
 
-    /** Whether one write can raise NOSPACE: etcd compares the file's size, not the part in use. */
+    /**
+     * Whether a single write could raise the NOSPACE alarm. etcd compares the quota with the total file size, not
+     * with the space in use.
+     */
     boolean isFull() {
         return isNearQuota() && status.dbSize() + MAX_REQUEST_BYTES >= quota;
     }
 
-    /** Whether the file is close to the quota and a quarter is unused; etcd preallocates less. */
+    /**
+     * Whether the file is close to the quota and at least a quarter of it is unused, which is more than etcd's
+     * preallocation accounts for.
+     */
     boolean isFragmented() {
         return isNearQuota() && unused() >= status.dbSize() / 4;
     }

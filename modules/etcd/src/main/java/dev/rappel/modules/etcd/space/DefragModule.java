@@ -62,8 +62,8 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                     new DeclaredOutput("unused", ValueType.Simple.WHOLE, "The unused bytes in the database file."));
 
     /**
-     * Before 3.5.37 etcd does not sync the rename that replaces the old file
-     * (server/storage/backend/backend.go), so a power failure could bring the old file back.
+     * Flushes the defragmented database to disk. Before 3.5.37, etcd does not sync the rename that replaces the old
+     * file (server/storage/backend/backend.go), so a power failure could bring the old file back.
      */
     private static final String SYNC = "sync -f \"$1/member/snap\" 2>/dev/null || sync";
 

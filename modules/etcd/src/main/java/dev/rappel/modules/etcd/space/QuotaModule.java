@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Reports database files that are close to their quota, and how to free space. */
+/** Reports database files that are close to their quota, and suggests how to free space. */
 public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaModule.State> {
     /** The members whose file is close to its quota. */
     public record State(List<DatabaseUsage> nearQuota) {

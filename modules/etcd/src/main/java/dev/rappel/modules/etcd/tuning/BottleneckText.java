@@ -7,12 +7,13 @@ import java.util.Locale;
 
 /** Describes a cluster's bottleneck: the network, a disk or an overloaded machine. */
 final class BottleneckText {
-    /** A round trip that etcd's documentation calls slow, in milliseconds. */
+    /** The round-trip time, in milliseconds, above which etcd's documentation considers a network slow. */
     static final double SLOW_NETWORK = 50;
 
     /**
-     * The highest acceptable histogram buckets. The 99th percentile should be below 10 ms for WAL
-     * fsyncs and 25 ms for backend commits, and bucket bounds are powers of two.
+     * The highest acceptable latency buckets, in milliseconds. The 99th percentile should be below 10 ms for WAL
+     * fsyncs and 25 ms for backend commits. The limits are rounded up because the histogram's bucket bounds are
+     * powers of two.
      */
     private static final double FAST_FSYNC = 16;
 
@@ -20,7 +21,7 @@ final class BottleneckText {
 
     private BottleneckText() {}
 
-    /** Returns one line per bottleneck, and one on whether longer timers would help. */
+    /** Returns one line per bottleneck, followed by a line that says whether longer Raft timers would help. */
     static String of(MeasureModule.State state) {
         List<String> disks = new ArrayList<>();
         List<String> busy = new ArrayList<>();

@@ -28,8 +28,8 @@ record ElectionTimers(long heartbeat, long election) {
     }
 
     /**
-     * Whether these timers suit a network: a heartbeat of 0.5 to 1.5 round trips (or the default,
-     * if longer), and an election timeout of at least ten round trips.
+     * Whether these timers suit a network with the given round-trip time. The heartbeat interval must be 0.5 to 1.5
+     * round trips (or the default, if that is longer), and the election timeout must be at least ten round trips.
      */
     boolean suit(double roundTrip) {
         return valid()
@@ -46,8 +46,8 @@ record ElectionTimers(long heartbeat, long election) {
     }
 
     /**
-     * Describes a round-trip time by its range, so that all measurements that yield the same timers
-     * read the same: a run refuses to deviate from its plan.
+     * Describes a round-trip time as a range, so that all measurements that yield the same timers produce the same
+     * text. The text must be stable because a run refuses to deviate from its plan.
      */
     static String describeRoundTrip(double roundTrip) {
         long upperBound = of(roundTrip).heartbeat;
@@ -58,12 +58,12 @@ record ElectionTimers(long heartbeat, long election) {
     }
 
     /**
-     * Returns the timers for each rolling pass towards these values. During a pass, old and new
-     * values coexist, and no election timeout may be shorter than five heartbeats of any other
-     * member, or it would trigger spurious elections.
+     * Returns the timers to set in each rolling restart on the way to these values. Old and new values coexist during
+     * a rolling restart, so no member's election timeout may be shorter than five heartbeat intervals of any other
+     * member. A shorter timeout would trigger spurious elections.
      *
      * @param now the current timers of all members
-     * @return one or two passes
+     * @return the timers for one or two rolling restarts
      */
     List<ElectionTimers> from(List<ElectionTimers> now) {
         long slowest = now.stream().mapToLong(ElectionTimers::heartbeat).max().orElse(heartbeat);

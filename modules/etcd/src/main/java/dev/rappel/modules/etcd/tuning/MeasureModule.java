@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** Measures the network between members and their disks, and finds the timers that suit them. */
+/**
+ * Measures the network latency between members and the latency of their disks, and recommends suitable Raft timers.
+ */
 public final class MeasureModule implements ReadOnlyModule<MeasureArguments, MeasureModule.State> {
     /**
      * The measurements of one member.
@@ -97,6 +99,8 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
     private final MemberDiscovery discovery;
 
     /**
+     * Creates the module.
+     *
      * @param discovery finds the member on each host
      */
     public MeasureModule(MemberDiscovery discovery) {
@@ -141,8 +145,8 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
     }
 
     /**
-     * Pings all members and returns the slowest round trip. Including the host itself is harmless,
-     * as it is the fastest.
+     * Pings all members and returns the longest round-trip time. The host also pings itself, which does not affect
+     * the maximum.
      */
     private static double ping(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         List<String> peers = new ArrayList<>();

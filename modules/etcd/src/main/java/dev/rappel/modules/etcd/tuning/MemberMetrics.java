@@ -22,8 +22,8 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
     private static final String STARTED = "process_start_time_seconds";
 
     /**
-     * Five minutes of samples: etcd records a smoothed round trip to each peer twice every 30
-     * seconds (rafthttp/probing_status.go).
+     * The minimum number of round-trip samples to rely on, equal to five minutes of data. etcd records a smoothed
+     * round trip to each peer twice every 30 seconds (rafthttp/probing_status.go).
      */
     private static final double MIN_ROUND_TRIP_SAMPLES = 20;
 
@@ -39,6 +39,8 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
     }
 
     /**
+     * Parses metrics in the Prometheus text format.
+     *
      * @param now the time of the response, in Unix seconds
      */
     static MemberMetrics parse(String text, double now) {
@@ -79,7 +81,7 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
                 >= MIN_ROUND_TRIP_SAMPLES;
     }
 
-    /** The mean round trip to the slowest peer, in milliseconds; 0 where none was measured yet. */
+    /** Returns the mean round-trip time to the slowest peer in milliseconds, or 0 if none has been measured yet. */
     double roundTrip() {
         double slowest = 0;
         for (Map.Entry<String, Double> sample : samples.entrySet()) {
@@ -95,8 +97,8 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
     }
 
     /**
-     * Estimates the pure network round trip. Uses the ping, which a busy member does not delay, if
-     * the member's own samples are few or much slower.
+     * Estimates the round-trip time of the network alone. If the member's own samples are too few or much slower than
+     * the ping, returns the ping time, which a busy member does not affect.
      */
     double network(double ping) {
         return knowsRoundTrips() && ping > roundTrip() / 2 ? roundTrip() : ping;
@@ -112,15 +114,13 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
         return percentile99(COMMIT);
     }
 
-    /**
-     * The late heartbeats per hour that the member sent as leader; 0 if the total is negligible.
-     */
+    /** Returns how many late heartbeats per hour the member sent as leader, or 0 if the total is negligible. */
     long lateHeartbeats() {
         double late = samples.getOrDefault(HEARTBEATS, 0.0);
         return late < STARTUP_LATE_HEARTBEATS ? 0 : Math.round(late * HOUR / Math.max(HOUR, seconds));
     }
 
-    /** The upper bound of the bucket that the 99th percentile is in. */
+    /** Returns the upper bound of the histogram bucket that contains the 99th percentile. */
     private double percentile99(String histogram) {
         TreeMap<Double, Double> buckets = new TreeMap<>();
         samples.forEach((name, count) -> {

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Gives packets for etcd's peers priority over those for its clients. */
+/** Prioritizes etcd's peer traffic over its client traffic. */
 public final class PeerTrafficPriorityModule implements Module<PeerTrafficPriorityArguments, PeerTrafficPriorityState> {
     public static final ModuleSpec<PeerTrafficPriorityArguments> SPEC =
             ModuleSpec.of("etcd.traffic", PeerTrafficPriorityArguments.class, """

@@ -93,7 +93,7 @@ record PeerTrafficPriorityState(
         return !queue.contains(" qdisc ") || queue.contains(" 0: ");
     }
 
-    /** Returns why traffic cannot be prioritized on this host, if so. */
+    /** Returns a refusal with the reason if traffic cannot be prioritized on this host. */
     Optional<Change<PeerTrafficPriorityState>> refusal() {
         if (tc.isEmpty()) {
             return Optional.of(new Change.Blocked<>(
@@ -133,7 +133,10 @@ record PeerTrafficPriorityState(
         return ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    /** Returns the state after installing a unit with this content, or removing it if empty. */
+    /**
+     * Returns the state that results from installing a unit with this content. Empty content means that the unit is
+     * removed.
+     */
     PeerTrafficPriorityState with(String text) {
         return new PeerTrafficPriorityState(
                 unit,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * The systemd unit that prioritizes peer traffic, now and after each boot.
+ * The systemd unit that prioritizes peer traffic. It takes effect on installation and at every boot.
  *
  * @param interfaces the interfaces that lead to the peers
  * @param peers the peer ports
@@ -29,9 +29,9 @@ record PeerTrafficPriorityUnit(List<String> interfaces, SortedSet<Integer> peers
         """;
 
     /**
-     * Sets up the qdisc of one interface. {@code prio} has three bands, and unmarked traffic goes
-     * to the second. Some kernels lack {@code prio}; htb with a rate above any link speed
-     * prioritizes in the same way and never throttles.
+     * Sets up the qdisc of one interface. The {@code prio} qdisc has three bands, and unmarked traffic goes to the
+     * second. Kernels that lack {@code prio} use {@code htb} with a rate above any link speed, which prioritizes in
+     * the same way and never throttles.
      */
     private static final String QUEUES = """
         ExecStart=/bin/sh -c "TC qdisc add dev IF root handle 2380: prio || { \\
@@ -44,7 +44,7 @@ record PeerTrafficPriorityUnit(List<String> interfaces, SortedSet<Integer> peers
         ExecStopPost=-TC qdisc del dev IF root handle 2380:
         """;
 
-    /** IPv4 and IPv6 need separate filters with different {@code prio} values. */
+    /** The template for a traffic filter. IPv4 and IPv6 need separate filters with different {@code prio} values. */
     private static final String FILTER = """
         ExecStart=TC filter add dev IF parent 2380: protocol ip prio %1$d u32 match ip %2$s %3$d 0xffff flowid 2380:%4$d
         ExecStart=TC filter add dev IF parent 2380: protocol ipv6 prio %5$d u32 match ip6 %2$s %3$d 0xffff flowid 2380:%4$d
@@ -66,7 +66,10 @@ record PeerTrafficPriorityUnit(List<String> interfaces, SortedSet<Integer> peers
         return text.append("\n[Install]\nWantedBy=multi-user.target\n").toString();
     }
 
-    /** Filters are evaluated in {@code prio} order, peer filters first. */
+    /**
+     * Returns the filter commands for a port. Filters are evaluated in {@code prio} order, so peer filters come
+     * first.
+     */
     private static String filters(int port, int band) {
         int first = 2 * band - 1;
         return FILTER.formatted(first, "sport", port, band, first + 1)

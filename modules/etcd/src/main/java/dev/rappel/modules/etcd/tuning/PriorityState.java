@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The priorities of a member, in its unit and in its process.
+ * A member's scheduling priorities, as configured in its unit and as applied to its process.
  *
  * @param answer the output of {@code priority.sh}
  */
@@ -55,8 +55,8 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
     }
 
     /**
-     * Lists the priorities that differ in the running process, as {@code Nice 0 → -10}. Omits those
-     * that this host only allows to change at the next start.
+     * Lists the priorities of the running process that differ from the desired ones, in the form {@code Nice 0 →
+     * -10}. Omits priorities that cannot be changed on this host until the next start.
      */
     List<String> missing(Map<String, String> wanted) {
         Map<String, String> now = new LinkedHashMap<>();
@@ -89,7 +89,7 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
                 .toList();
     }
 
-    /** Lists the priorities that the WAL's disks ignore, one line per disk. */
+    /** Lists the I/O priority settings that have no effect on the disks that hold the WAL, one line per disk. */
     List<String> ignored(Map<String, String> wanted) {
         List<String> lines = new ArrayList<>();
         for (String disk : disks) {
@@ -109,8 +109,8 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
     }
 
     /**
-     * Whether an I/O scheduler honors a setting: bfq honors all, mq-deadline only the class (since
-     * Linux 5.14), others none. iocost also honors weights.
+     * Whether an I/O scheduler honors a setting. bfq honors all settings, mq-deadline honors only the scheduling
+     * class (since Linux 5.14), and other schedulers honor none. Weights are also honored if iocost is enabled.
      */
     private static boolean honors(String scheduler, String name) {
         return scheduler.startsWith("bfq")
