@@ -166,17 +166,25 @@ final class ConnectIT {
 
     @Test
     void hosts_behind_a_jump_host_share_one_connection_to_it() throws Exception {
+        // The session of an earlier test may still be closing.
+        List<String> earlier = sessionsOnJumpHost();
         try (SshConnector connector = connector();
                 SshConnection one = connector.connect(target("inner"), LIMIT);
                 SshConnection two = connector.connect(target("inner"), LIMIT)) {
             assertThat(run(one, "cat /etc/hostname")).isEqualTo("inner\n");
             assertThat(run(two, "cat /etc/hostname")).isEqualTo("inner\n");
-            assertThat(hosts.host(LabHosts.JUMP)
-                            .exec("ps -eo args | grep -c '^sshd: ops$\\|^sshd: ops@'")
-                            .out()
-                            .strip())
-                    .isEqualTo("1");
+            assertThat(sessionsOnJumpHost())
+                    .filteredOn(pid -> !earlier.contains(pid))
+                    .hasSize(1);
         }
+    }
+
+    private static List<String> sessionsOnJumpHost() throws Exception {
+        return hosts.host(LabHosts.JUMP)
+                .exec("pgrep -f '^sshd: ops($|@)'")
+                .out()
+                .lines()
+                .toList();
     }
 
     @Test
