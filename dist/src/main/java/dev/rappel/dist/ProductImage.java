@@ -100,7 +100,7 @@ final class ProductImage {
         }
     }
 
-    private static void run(String tool, String... words) {
+    private static void run(String tool, String... arguments) {
         int code = ToolProvider.findFirst(tool)
                 .orElseThrow(() -> new IllegalStateException("this JDK has no " + tool))
                 .run(System.out, System.err, arguments);

@@ -23,8 +23,8 @@ public final class AnsibleKeywordHints {
 
     private static final String NO_HANDLERS =
             "handlers are not needed: add `systemd: {name: …, state: started, reads: [/etc/app.conf]}` after the tasks"
-                + " that write files; it restarts the service if its unit, its binary or a file in `reads` has changed"
-                + " since it was started";
+                    + " that write files; it restarts the service if its unit, its binary or a file in `reads` has changed"
+                    + " since it was started";
 
     private static final String NO_BLOCKS =
             "set `when`, `become` and `tags` on each task, or move the tasks to a file and use `import_tasks`, which"

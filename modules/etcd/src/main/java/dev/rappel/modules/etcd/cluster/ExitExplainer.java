@@ -15,8 +15,8 @@ enum ExitExplainer {
     OTHER_DOWNGRADE(
             "not allowed to join when downgrade is enabled",
             "a downgrade is enabled on its cluster, which prevents members of this version from starting. Cancel it"
-                + " with etcdctl 3.6 or later: etcdctl downgrade cancel (against 3.5 members it reports a timeout but"
-                + " succeeds). A 3.5 member must then be started once with 3.6 to apply the cancellation"),
+                    + " with etcdctl 3.6 or later: etcdctl downgrade cancel (against 3.5 members it reports a timeout but"
+                    + " succeeds). A 3.5 member must then be started once with 3.6 to apply the cancellation"),
     /** Logged by 3.4, with the version in the message (membership/cluster.go, detectDowngrade). */
     UNPREPARED_3_4(
             "\\(etcd 3\\.4\\.\\S+ in a cluster of 3\\.5"
