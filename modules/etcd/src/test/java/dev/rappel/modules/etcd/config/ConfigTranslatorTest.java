@@ -391,7 +391,7 @@ final class ConfigTranslatorTest {
     @Test
     void a_file_with_a_mistake_is_refused_with_its_line() {
         assertThat(ofFile(V36, "name: m1\nmetrics: basic\nname: m2\n").parseError())
-                .contains("/c.yml: line 3: `name` stands twice in one mapping");
+                .contains("/c.yml: line 3: `name` appears twice in this mapping");
     }
 
     @Test

@@ -316,7 +316,7 @@ final class PreflightChecksTest {
                 .contains("h3: it is a learner")
                 .contains("h1: etcd.service has Type=forking")
                 .contains("h1: its architecture is x86_64, but the release is for aarch64")
-                .contains("h1: only 1 MiB are free at /data")
+                .contains("h1: only 1 MiB free at /data")
                 .contains("h3: its clock is about 90 s ahead of the others");
         assertThat(told.lines().skip(1)).allMatch(line -> line.matches("\\d+\\. .*"));
         assertThat(ProblemsText.help(found)).contains("synchronize the clocks");
