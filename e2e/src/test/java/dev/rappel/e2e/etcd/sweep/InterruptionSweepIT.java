@@ -48,7 +48,7 @@ final class InterruptionSweepIT {
     @TestFactory
     Stream<DynamicTest> a_sample_of_interruptions_breaks_no_promise() throws Exception {
         return sweep(
-                "restore|grow|same-ca|step-by-step",
+                "etcd-restore|member/grow|same-ca",
                 new Sweep.Selection(Pattern.compile(""), SweepMove.AFTER_KILL, 1, OptionalInt.of(1), SEED));
     }
 
