@@ -119,7 +119,9 @@ final class MemberReturnIT {
             for (Path playbook : List.of(
                     reboot,
                     play(roll, "etcd.reboot: {}"),
-                    play(roll, "command: {cmd: systemctl reboot, disrupts: host}"))) {
+                    play(roll, "command: {cmd: systemctl reboot, disrupts: host}"),
+                    roll.written(
+                            "outage.yml", "[{hosts: etcd, become: true, allow_outage: true, tasks: [reboot: {}]}]"))) {
                 assertThat(run(roll, 4, playbook)).contains("/etc/fstab", "etcd_assume_mounted");
                 assertThat(roll.rappel("plan", playbook, "-e", "etcd_assume_mounted=true")
                                 .status())

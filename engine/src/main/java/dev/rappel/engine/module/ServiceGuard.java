@@ -16,9 +16,17 @@ public interface ServiceGuard {
      * already down or whose cluster is down. Called for every disruption on every host, so it
      * should cost one round trip if the service is absent.
      *
-     * @throws Failure if this cannot be determined or a member would not survive; the disruption is
-     *     then refused
+     * @throws Failure if this cannot be determined; the disruption is then refused
      */
     List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure, InterruptedException;
+
+    /**
+     * Refuses a disruption that would destroy a member's data. Unlike the quorum check, this also applies in a play that
+     * allows an outage.
+     *
+     * @throws Failure if a member would lose data, or if that cannot be determined
+     */
+    default void requireDataSurvives(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+            throws Failure, InterruptedException {}
 }

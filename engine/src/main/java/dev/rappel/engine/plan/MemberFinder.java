@@ -28,15 +28,22 @@ import java.util.function.Function;
 /** Queries every service guard for the members that a disruption in a play takes down. */
 public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
 
-    /** Returns the cluster members that an act takes down, or an empty list if the play allows an outage. */
+    /**
+     * Returns the cluster members that an act takes down, or an empty list if the play allows an outage.
+     *
+     * @throws Failure if the act would destroy a member's data
+     */
     public List<AffectedMember> affectedBy(
             List<Disruption.Target> targets, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
-        return find(
-                targets,
-                host,
-                ready.rights(),
-                new Settings(task.vars(), name -> Optional.of(ready.call().on(name))));
+        GuardSettings settings =
+                new Settings(task.vars(), name -> Optional.of(ready.call().on(name)));
+        if (!targets.isEmpty()) {
+            for (ServiceGuard guard : calls.modules().guards()) {
+                guard.requireDataSurvives(host, targets, settings);
+            }
+        }
+        return find(targets, host, ready.rights(), settings);
     }
 
     /** All members on a host, for ordering hosts before their tasks are evaluated. */

@@ -46,6 +46,14 @@ final class MemoryGuard implements ServiceGuard {
         return cluster == null || isDown(host.name()) ? List.of() : List.of(new MemoryMember(cluster));
     }
 
+    @Override
+    public void requireDataSurvives(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+            throws Failure {
+        if ("memory".equals(hosts.of(host.name()).get("storage"))) {
+            throw Failure.of(Failure.Kind.REFUSED, "the member would lose its data");
+        }
+    }
+
     private boolean isDown(String host) {
         return "down".equals(hosts.of(host).get("db"));
     }

@@ -174,6 +174,15 @@ final class ServiceGuardTest {
     }
 
     @Test
+    void allow_outage_does_not_allow_data_loss() throws Exception {
+        trial.hosts.of("h2").put("storage", "memory");
+
+        assertThat(trial.kindOf(play("  allow_outage: true\n", STOP))).isEqualTo(Failure.Kind.REFUSED);
+
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
     void a_play_that_interrupts_nothing_asks_no_guard() throws Exception {
         assertThat(trial.run(play("  serial: 1\n", EDIT)).failure()).isEmpty();
 

@@ -8,7 +8,6 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.restart.DataMountCheck;
-import dev.rappel.modules.etcd.host.restart.MemberRebootArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +23,7 @@ public final class EtcdGuard implements ServiceGuard {
     public List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure, InterruptedException {
         HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), targets);
-        if (targets.contains(new Disruption.WholeHost())) {
-            requireDataAfterReboot(host, onHost, settings);
-        }
+
         boolean alone =
                 onHost.members().stream().filter(HostMembers.Member::isRunning).count() == 1;
         List<ServiceMember> affected = new ArrayList<>();
@@ -45,23 +42,19 @@ public final class EtcdGuard implements ServiceGuard {
      * Refuses a reboot after which a member would start with an empty data directory. Stopped members are checked
      * too.
      */
-    private static void requireDataAfterReboot(HostAccess host, HostMembers onHost, GuardSettings settings)
+    @Override
+    public void requireDataSurvives(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure, InterruptedException {
-        // Without a task the guard is only ordering hosts. etcd.reboot runs this check itself.
-        if (settings.taskArguments(host.name())
-                .filter(arguments -> !(arguments instanceof MemberRebootArguments))
-                .isEmpty()) {
+        if (!targets.contains(new Disruption.WholeHost())) {
             return;
         }
+        HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), List.of());
         for (HostMembers.Member member : onHost.members()) {
             if (member.kind() == HostMembers.Kind.OTHER) {
                 continue;
             }
-            Optional<HostProblem> loss = DataMountCheck.ofUnit(
-                    host,
-                    member.unit(),
-                    settings.fromVariables(EtcdGuardSettings.Mounts.class, host.name())
-                            .assumeMounted());
+            Optional<HostProblem> loss =
+                    DataMountCheck.ofUnit(host, member.unit(), EtcdGuardSettings.assumeMounted(settings, host.name()));
             if (loss.isPresent()) {
                 throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
                         .why(loss.get().what())

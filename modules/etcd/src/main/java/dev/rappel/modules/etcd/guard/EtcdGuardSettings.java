@@ -8,6 +8,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.WithMemberAccess;
+import dev.rappel.modules.etcd.host.restart.MemberRebootArguments;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,13 @@ record EtcdGuardSettings(
     record Mounts(
             @DefaultFromVariable("etcd_assume_mounted") @DefaultValue("false")
             boolean assumeMounted) {}
+
+    /** Whether the operator vouches for the data mounts, in the task's arguments or else in a variable. */
+    static boolean assumeMounted(GuardSettings settings, String host) throws Failure {
+        return settings.taskArguments(host).orElse(null) instanceof MemberRebootArguments arguments
+                ? arguments.assumeMounted()
+                : settings.fromVariables(Mounts.class, host).assumeMounted();
+    }
 
     static String unit(GuardSettings settings, String host) throws Failure {
         Optional<MemberAccess> own = ofTask(settings, host);

@@ -14,7 +14,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -33,12 +32,8 @@ import java.util.function.Predicate;
  * startup checks and the wait for the member to {@code etcd.start}.
  */
 public final class MemberRebootModule implements Module<MemberRebootArguments, MemberRebootModule.State> {
-    /**
-     * The host and its member.
-     *
-     * @param loss why the member's data would not survive a reboot
-     */
-    public record State(BootState host, RestartNeed member, Optional<HostProblem> loss) {}
+    /** The host and its member. */
+    public record State(BootState host, RestartNeed member) {}
 
     public static final ModuleSpec<MemberRebootArguments> SPEC = ModuleSpec.of(
                     "etcd.reboot", MemberRebootArguments.class, """
@@ -83,21 +78,16 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<MemberRebootArguments> call) {
-        return new ObservationMethod.Direct<>(host -> {
-            RestartNeed member = start.inspect(host, member(call));
-            return new State(
-                    RebootModule.readBootState(host, call.args().reboot().onlyIfNeeded()),
-                    member,
-                    DataMountCheck.problem(host, member.member(), call.args().assumeMounted()));
-        });
+        return new ObservationMethod.Direct<>(host -> new State(
+                RebootModule.readBootState(host, call.args().reboot().onlyIfNeeded()),
+                start.inspect(host, member(call))));
     }
 
     @Override
     public State predict(State observed, ModuleCall<MemberRebootArguments> call, List<Act> earlier) {
         return new State(
                 reboot.predict(observed.host(), host(call), earlier),
-                start.predict(observed.member(), member(call), earlier),
-                observed.loss());
+                start.predict(observed.member(), member(call), earlier));
     }
 
     @Override
@@ -116,9 +106,7 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
     }
 
     private Change<State> diff(State state, ModuleCall<MemberRebootArguments> call, Change.Some<BootState> some) {
-        if (state.loss().isPresent()) {
-            return state.loss().get().blocked();
-        }
+
         DiscoveredMember member = state.member().member();
         return switch (start.diff(state.member(), member(call))) {
             case Change.Blocked<RestartNeed>(String why, String help, Change.Lifted lifted) ->
@@ -137,7 +125,7 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
                         some.acts().stream()
                                 .map(act -> act.declaring(List.of(effect, new PlannedUnitState(member.unit(), true))))
                                 .toList(),
-                        new State(some.promised(), starts.promised(), state.loss()),
+                        new State(some.promised(), starts.promised()),
                         some.unknown());
             }
         };
