@@ -96,7 +96,9 @@ final class Sweep {
                                 .interruptions()
                         > 0;
             }
-            unused.forEach(point -> System.out.println("sweep: " + scenario.name() + ": not reached: " + point));
+            if (moves.stream().anyMatch(SweepMove.AFTER_KILL::contains)) {
+                unused.forEach(point -> findings.add("not reached: " + point));
+            }
             List<SweepMove> others = selected(SweepMove.TWO_CLUSTERS, SweepMove.ONE_HOST, SweepMove.MEMBER_DIES);
             if (!others.isEmpty()) {
                 play(others, HALFWAY);

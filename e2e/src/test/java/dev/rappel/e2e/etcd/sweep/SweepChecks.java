@@ -100,7 +100,7 @@ final class SweepChecks {
 
     /**
      * The resumed run has repeated no disrupting act that the killed one had finished. A member
-     * that the resumed run started first may be stopped again.
+     * that the resumed run started first may be stopped once more.
      */
     void nothingRepeated(Outcome killed, Outcome resumed) {
         Set<String> finished = killed.all("act_ended")
@@ -109,10 +109,14 @@ final class SweepChecks {
                 .collect(Collectors.toSet());
         Set<String> started = new HashSet<>();
         for (JsonNode act : resumed.all("act_started").toList()) {
-            if (act.at("/act/subject").asText().equals("etcd.service") && !FaultMoment.disrupts(act)) {
-                started.add(act.path("host").asText());
-            } else if (finished.contains(identity(act))
-                    && !started.contains(act.path("host").asText())) {
+            String host = act.path("host").asText();
+            boolean onUnit = act.at("/act/subject").asText().equals("etcd.service");
+            if (onUnit && !FaultMoment.disrupts(act)) {
+                started.add(host);
+                continue;
+            }
+            boolean stopsAgain = onUnit && started.remove(host);
+            if (finished.contains(identity(act)) && !stopsAgain) {
                 findings.add("resume repeated: " + identity(act));
             }
         }
