@@ -185,7 +185,7 @@ public final class StartupFilesCheck {
                     .with(host, other)
                     .filter(result -> result.cause() != PeerHandshake.Cause.CLOSED || !bindsSourceAddress());
             if (refusal.isPresent()) {
-                found.add(refused(other.name(), refusal.get()));
+                found.add(refused(other.name(), connections.of(host).unit(), refusal.get()));
                 return;
             }
         }
@@ -198,7 +198,7 @@ public final class StartupFilesCheck {
                 .isPresent();
     }
 
-    private HostProblem refused(String other, PeerHandshake.Refusal refusal) {
+    private HostProblem refused(String other, String unit, PeerHandshake.Refusal refusal) {
         if (refusal.who() == PeerHandshake.Refused.THE_OTHER) {
             return new HostProblem(
                     "%s does not match the certificate of %s (%s): after a restart the two could not connect"
@@ -215,7 +215,7 @@ public final class StartupFilesCheck {
                 "%s refuses %s (%s): the other members would refuse it after a restart"
                         .formatted(other, pathOrName(PEER + "cert-file"), refusal.why()),
                 refusal.cause() == PeerHandshake.Cause.CLOSED
-                        ? "see the reason on " + other + ": journalctl -u etcd | grep 'rejected connection'"
+                        ? "see the reason on " + other + ": journalctl -u " + unit + " | grep 'rejected connection'"
                         : RENEWAL_HELP);
     }
 
