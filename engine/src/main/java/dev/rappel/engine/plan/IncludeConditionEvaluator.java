@@ -97,7 +97,7 @@ public final class IncludeConditionEvaluator {
      * Whether the task's {@code register} variable keeps its existing value: a skipped include must
      * not overwrite variables.
      */
-    public static boolean keepsRegistered(Play play, Task task, Host host, NameBindings seen) {
+    static boolean keepsRegistered(Play play, Task task, Host host, NameBindings seen) {
         return task.register()
                         .filter(n -> !(seen.find(n) instanceof NameBindings.Absent))
                         .isPresent()

@@ -1,16 +1,12 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.EvaluationResult;
-import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.HashMap;
 import java.util.List;
@@ -78,11 +74,10 @@ record PlannedCallResult(
      */
     static <A extends Record, S> PlannedCallResult plan(
             CallResolution.Ready<A, S> ready,
-            Task task,
+            TaskEvaluation task,
             HostObserver.Host host,
             Before before,
-            boolean elsewhere,
-            NameBindings names)
+            boolean elsewhere)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         boolean changed = (elsewhere && before.changes()) || changes(before.here());
@@ -93,7 +88,7 @@ record PlannedCallResult(
                     before.here(),
                     call -> module.predict(HostObserver.at(host, module.observe(call)), call, before.here()));
             if (recalled.isPresent() && !(changed && module.seesAnything(ready.call()))) {
-                return same(module, recalled.get().state(), recalled.get().ready(), task, names, before.changes());
+                return same(module, recalled.get().state(), recalled.get().ready(), task, before.changes());
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), before.here());
@@ -115,7 +110,7 @@ record PlannedCallResult(
             case Change.None<S>() ->
                 changed && module.seesAnything(ready.call())
                         ? later(EARLIER)
-                        : same(module, state, ready, task, names, before.changes());
+                        : same(module, state, ready, task, before.changes());
             case Change.Some<S> some -> acts(module, state, ready, some);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 before.lifts(lifted) ? later(EARLIER) : of(new PlannedOutcome.Blocked(ready.title(), why, help));
@@ -127,21 +122,15 @@ record PlannedCallResult(
     }
 
     private static <A extends Record, S> PlannedCallResult same(
-            Module<A, S> module,
-            S state,
-            CallResolution.Ready<A, S> ready,
-            Task task,
-            NameBindings names,
-            boolean afterChanges) {
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, TaskEvaluation task, boolean afterChanges) {
         Value.MapValue result = RegisteredResultBuilder.of(module.result(state, ready.call()), ready.changedEarlier());
-        if (task.retry().isPresent()) {
-            NameBindings own = task.register().map(r -> names.with(r, result)).orElse(names);
-            for (Expression until : task.retry().get().until()) {
-                if (!(until.evaluate(own) instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)))
-                        || !truth) {
-                    return afterChanges ? later(EARLIER) : later("retries until " + until.text());
-                }
-            }
+        Map<String, Value> facts = learnedValues(module, state, ready);
+        Optional<TaskEvaluation.UnmetCondition> unmet = task.unmetUntil(result, facts);
+        if (unmet.isPresent()) {
+            return later(
+                    afterChanges
+                            ? EARLIER
+                            : "retries until " + unmet.get().condition().text());
         }
         Optional<Module.Message> message = module.message(state, ready.call());
         return new PlannedCallResult(
@@ -150,7 +139,7 @@ record PlannedCallResult(
                                 ? Optional.of(text.written())
                                 : Optional.empty())),
                 Optional.of(result),
-                Optional.of(learnedValues(module, state, ready)),
+                Optional.of(facts),
                 message.isPresent());
     }
 

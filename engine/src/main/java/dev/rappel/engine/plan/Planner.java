@@ -184,8 +184,7 @@ public final class Planner {
             List<Value.MapValue> results =
                     own.stream().flatMap(t -> t.result().stream()).toList();
             Host executor = inventory.host(executors.get(i)).orElseThrow();
-            boolean kept =
-                    IncludeConditionEvaluator.keepsRegistered(play, task, executor, values.bindings(executor.name()));
+            boolean kept = new TaskEvaluation(play, task, executor, values.bindings(executor.name())).keepsRegistered();
             for (Host host : hosts(groups.get(i))) {
                 if (!host.name().equals(executor.name())) { // the executor was updated per iteration
                     own.forEach(call -> learn(task, host.name(), call));
@@ -359,11 +358,10 @@ public final class Planner {
                 unreachable);
         PlannedCallResult call = PlannedCallResult.plan(
                 ready,
-                task,
+                new TaskEvaluation(play, task, host, values.bindings(host.name())),
                 on,
                 before,
-                task.runOnce() || !ready.on().equals(host.name()),
-                play.names().bindings(host, task.vars(), values.bindings(host.name())));
+                task.runOnce() || !ready.on().equals(host.name()));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
             here.addAll(acts);
         }

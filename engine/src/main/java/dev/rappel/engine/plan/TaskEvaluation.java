@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
@@ -8,6 +9,7 @@ import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -90,5 +92,35 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         } else {
             values.markUnknown(host.name(), name);
         }
+    }
+
+    /**
+     * An {@code until} condition that is not true.
+     *
+     * @param names the variables that it was evaluated with
+     */
+    public record UnmetCondition(Expression condition, EvaluationResult result, NameBindings names) {}
+
+    /** Returns the first {@code until} condition that is not true, given the result and the facts of an attempt. */
+    public Optional<UnmetCondition> unmetUntil(Value.MapValue result, Map<String, Value> facts) {
+        if (task.retry().isEmpty()) {
+            return Optional.empty();
+        }
+        NameBindings withResult =
+                task.register().map(name -> names().with(name, result)).orElseGet(this::names);
+        NameBindings names = name -> {
+            Value fact = facts.get(name);
+            return fact == null ? withResult.find(name) : new NameBindings.Known(fact);
+        };
+        return task.retry().get().until().stream()
+                .map(condition -> new UnmetCondition(condition, condition.evaluate(names), names))
+                .filter(unmet ->
+                        !(unmet.result() instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)) && truth))
+                .findFirst();
+    }
+
+    /** Whether the {@code register} variable keeps its value, as it does in a skipped include. */
+    public boolean keepsRegistered() {
+        return IncludeConditionEvaluator.keepsRegistered(play, task, host, learned);
     }
 }

@@ -5,18 +5,15 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.plan.CallResolution;
-import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostOrderFactTasks;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
-import dev.rappel.engine.plan.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,8 +47,7 @@ final class HostOrderFactsRefresh {
                 switch (result.get()) {
                     case HostResult.Failed(String host, Failure failure) ->
                         throw Failure.of(
-                                        failure.kind(),
-                                        host + ": cannot read the facts that decide the" + " order of hosts")
+                                        failure.kind(), host + ": cannot read the facts that decide the order of hosts")
                                 .why(failure.getMessage())
                                 .help(failure.help())
                                 .evidence(failure.evidence());
@@ -68,7 +64,10 @@ final class HostOrderFactsRefresh {
         }
         try {
             for (HostOrderFactTasks.Source source : HostOrderFactTasks.of(names, plays, host)) {
-                refresh(source.play(), source.task(), host);
+                new ReadOnlyTaskRun(context, source.play(), source.task(), host)
+                        .run(iteration -> iteration instanceof CallResolution.Ready<?, ?> ready
+                                ? observe(ready, source.task(), host)
+                                : Optional.empty());
             }
             return Optional.empty();
         } catch (Failure failure) {
@@ -76,24 +75,6 @@ final class HostOrderFactsRefresh {
         } catch (InterruptedException stopped) {
             return Optional.of(new HostResult.Stopped());
         }
-    }
-
-    private void refresh(Play play, Task task, String host) throws Failure, InterruptedException {
-        List<Value.MapValue> results = new ArrayList<>();
-        List<CallResolver.Iteration> iterations = context.calls()
-                .iterations(play, task, context.host(host), context.values().bindings(host));
-        for (CallResolver.Iteration iteration : iterations) {
-            CallResolution prepared = iteration.prepare(context.values().bindings(host));
-            if (prepared instanceof CallResolution.Ready<?, ?> ready) {
-                observe(ready, task, host).ifPresent(results::add);
-            } else if (prepared instanceof CallResolution.Skipped) {
-                results.add(RegisteredResultBuilder.skipped());
-            }
-        }
-        // A missing result would need the task to run again, and the stale one must not be used.
-        boolean complete = !results.isEmpty() && results.size() == iterations.size();
-        new TaskEvaluation(play, task, context.host(host), context.values().bindings(host))
-                .register(context.values(), results, complete);
     }
 
     /** Refreshes the task's facts; returns its result if the task has nothing to change. */

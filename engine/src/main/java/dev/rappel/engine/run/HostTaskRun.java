@@ -7,7 +7,6 @@ import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.ConditionEvaluator;
 import dev.rappel.engine.plan.HostPartitions;
-import dev.rappel.engine.plan.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.plan.TaskEvaluation;
@@ -70,7 +69,7 @@ final class HostTaskRun {
     SequencedMap<String, Value> learnedValues() {
         SequencedMap<String, Value> all = new LinkedHashMap<>(facts);
         task.register()
-                .filter(_ -> !IncludeConditionEvaluator.keepsRegistered(play, task, host, seen()))
+                .filter(_ -> !evaluation().keepsRegistered())
                 .ifPresent(name -> evaluation().registered(results).ifPresent(v -> all.put(name, v)));
         return all;
     }
@@ -247,39 +246,30 @@ final class HostTaskRun {
 
     /** Checks the task's {@code until} conditions after a successful attempt. */
     private AttemptResult checkUntil(AttemptResult attempt, int n, int maxAttempts) {
-        if (!(attempt instanceof AttemptResult.Succeeded success)
-                || task.retry().isEmpty()) {
+        if (!(attempt instanceof AttemptResult.Succeeded success)) {
             return attempt;
         }
-        NameBindings names = evaluation().names();
-        NameBindings own =
-                task.register().map(r -> names.with(r, success.result())).orElse(names);
-        for (var until : task.retry().get().until()) {
-            NameBindings now =
-                    name -> Optional.ofNullable(success.facts().fields().get(name))
-                            .<NameBindings.Bound>map(NameBindings.Known::new)
-                            .orElseGet(() -> own.find(name));
-            EvaluationResult outcome = until.evaluate(now);
-            if (!(outcome instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _))) || !truth) {
-                success.begun().ifPresent(StartedChange::markFailed);
-                String seen = outcome instanceof EvaluationResult.Failed(Diagnostic diagnostic)
-                        ? diagnostic.title()
-                        : ValueText.line(ConditionEvaluator.referencedValues(
-                                until, now, context.settings().secrets()));
-                boolean last = n >= maxAttempts;
-                String times = "tried " + n + (n == 1 ? " time" : " times");
-                return new AttemptResult.Failed(
-                        Failure.of(
-                                        Failure.Kind.FAILED,
-                                        (last ? "condition never met: " : "condition not met yet: ") + until.text())
-                                .why(!last ? seen : seen.isEmpty() ? times : times + ": " + seen)
-                                .help("if it only needs more time, raise `retries` ("
-                                        + (maxAttempts - 1)
-                                        + ") or `delay`"),
-                        true);
-            }
+        TaskEvaluation.UnmetCondition unmet = evaluation()
+                .unmetUntil(success.result(), success.facts().fields())
+                .orElse(null);
+        if (unmet == null) {
+            return attempt;
         }
-        return attempt;
+        success.begun().ifPresent(StartedChange::markFailed);
+        String seen = unmet.result() instanceof EvaluationResult.Failed(Diagnostic diagnostic)
+                ? diagnostic.title()
+                : ValueText.line(ConditionEvaluator.referencedValues(
+                        unmet.condition(), unmet.names(), context.settings().secrets()));
+        boolean last = n >= maxAttempts;
+        String times = "tried " + n + (n == 1 ? " time" : " times");
+        return new AttemptResult.Failed(
+                Failure.of(
+                                Failure.Kind.FAILED,
+                                (last ? "condition never met: " : "condition not met yet: ")
+                                        + unmet.condition().text())
+                        .why(!last ? seen : seen.isEmpty() ? times : times + ": " + seen)
+                        .help("if it only needs more time, raise `retries` (" + (maxAttempts - 1) + ") or `delay`"),
+                true);
     }
 
     private void well(Event.TaskPlace place, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {

@@ -1,14 +1,12 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.CallResolution;
-import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
@@ -16,7 +14,9 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
@@ -53,34 +53,48 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
 
     private Optional<GuardVerdict> denied(Task task, SequencedMap<String, Value> evidence)
             throws Failure, InterruptedException {
-        Host host = context.host(place.host());
-        for (CallResolver.Iteration iteration :
-                context.calls().iterations(play, task, host, context.values().bindings(host.name()))) {
-            CallResolution resolution = iteration.prepare(context.values().bindings(host.name()));
-            Optional<String> why = switch (resolution) {
-                case CallResolution.Skipped _ -> Optional.empty();
-                case CallResolution.Later(var names) ->
-                    Optional.of("undefined on this host: " + String.join(", ", names));
-                case CallResolution.Invalid(var diagnostic) -> Optional.of(diagnostic.title());
-                case CallResolution.Ready<?, ?> ready -> check(ready, task, evidence);
-            };
-            if (why.isPresent()) {
-                String title = resolution instanceof CallResolution.Ready<?, ?> ready
-                        ? ready.title()
-                        : task.module().name();
-                return Optional.of(new GuardVerdict.Denied(
-                        "the play's guard \"" + title + "\" fails: " + why.get(),
-                        "wait until it succeeds",
-                        new Value.MapValue(evidence)));
+        List<String> failures = new ArrayList<>();
+        new ReadOnlyTaskRun(context, play, task, place.host()).run(iteration -> {
+            if (!failures.isEmpty()) {
+                return Optional.empty();
             }
-        }
-        return Optional.empty();
+            String title = iteration instanceof CallResolution.Ready<?, ?> ready
+                    ? ready.title()
+                    : task.module().name();
+            switch (check(iteration)) {
+                case Check.Passed(Value.MapValue result) -> {
+                    evidence.put(title, new Value.Text("passes"));
+                    return Optional.of(result);
+                }
+                case Check.Failed(String why) -> {
+                    failures.add("the play's guard \"" + title + "\" fails: " + why);
+                    return Optional.empty();
+                }
+            }
+        });
+        return failures.stream()
+                .findFirst()
+                .map(why -> new GuardVerdict.Denied(why, "wait until it succeeds", new Value.MapValue(evidence)));
     }
 
-    /** Returns why the guard task failed; empty if it passed. */
-    private <A extends Record, S> Optional<String> check(
-            CallResolution.Ready<A, S> ready, Task task, SequencedMap<String, Value> evidence)
-            throws Failure, InterruptedException {
+    /** The outcome of one iteration of a guard task. */
+    private sealed interface Check {
+        record Passed(Value.MapValue result) implements Check {}
+
+        record Failed(String why) implements Check {}
+    }
+
+    private Check check(CallResolution iteration) throws Failure, InterruptedException {
+        return switch (iteration) {
+            case CallResolution.Skipped _ -> new Check.Passed(RegisteredResultBuilder.skipped());
+            case CallResolution.Later(var names) ->
+                new Check.Failed("undefined on this host: " + String.join(", ", names));
+            case CallResolution.Invalid(var diagnostic) -> new Check.Failed(diagnostic.title());
+            case CallResolution.Ready<?, ?> ready -> observe(ready);
+        };
+    }
+
+    private <A extends Record, S> Check observe(CallResolution.Ready<A, S> ready) throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         ModuleCall<A> call = ready.call();
         S state;
@@ -93,18 +107,14 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
             if (failure.kind() == Failure.Kind.UNREACHABLE && ready.on().equals(place.host())) {
                 throw failure;
             }
-            return Optional.of(failure.getMessage());
+            return new Check.Failed(failure.getMessage());
         }
         return switch (module.diff(state, call)) {
-            case Change.Blocked<S>(String why, String _, var _) -> Optional.of(why);
+            case Change.Blocked<S>(String why, String _, var _) -> new Check.Failed(why);
             case Change.Some<S> some ->
-                Optional.of("expected: " + some.acts().stream().map(Act::line).collect(Collectors.joining("; ")));
-            case Change.None<S> _ -> {
-                Value.MapValue result = RegisteredResultBuilder.of(module.result(state, call), false);
-                task.register().ifPresent(name -> context.values().put(place.host(), name, result));
-                evidence.put(ready.title(), new Value.Text("passes"));
-                yield Optional.empty();
-            }
+                new Check.Failed(
+                        "expected: " + some.acts().stream().map(Act::line).collect(Collectors.joining("; ")));
+            case Change.None<S> _ -> new Check.Passed(RegisteredResultBuilder.of(module.result(state, call), false));
         };
     }
 }

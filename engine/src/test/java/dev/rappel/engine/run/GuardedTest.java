@@ -8,6 +8,7 @@ import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import org.junit.jupiter.api.Test;
@@ -203,6 +204,26 @@ final class GuardedTest {
         assertThat(end.failure().orElseThrow().why())
                 .isEqualTo("the play's guard \"The third answers\" fails: h3 does not answer");
         assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.UNTOUCHED);
+        assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
+    }
+
+    @Test
+    void a_looped_guard_task_registers_every_iteration() throws Exception {
+        trial.hosts.of("h1").putAll(Map.of("x", "first", "y", "second"));
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              strategy:
+                serial: 1
+                guard:
+                  - keep: {key: "{{item}}"}
+                    loop: [x, y]
+                    register: seen
+                  - keep: {key: quorum, value: whole, mode: proves}
+                    when: seen.results[0].text != 'first'
+              tasks:
+                - keep: {key: a, value: one, mode: guarded}
+            """);
+        assertThat(end.failure()).isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
     }
 }

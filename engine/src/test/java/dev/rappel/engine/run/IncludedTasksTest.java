@@ -105,4 +105,25 @@ final class IncludedTasksTest {
                 .isEqualTo(order);
         assertThat(trial.hosts.done()).hasSize(changes);
     }
+
+    @Test
+    void refreshing_the_order_keeps_a_variable_that_a_skipped_include_would_register() throws Exception {
+        Files.writeString(tasks, "- {keep: {key: other}, register: role}\n");
+        trial.putEverywhere("role", "follower");
+        trial.hosts.of("h1").put("role", "leader");
+
+        Event.RunEnded end = trial.run("""
+            - hosts: all
+              tasks:
+                - {keep: {key: role}, register: role}
+                - {include_tasks: %s, when: cluster == 'nobody'}
+            - hosts: all
+              strategy: {serial: 1, last: role.text == 'leader'}
+              tasks:
+                - keep: {key: a, value: one}
+            """.formatted(tasks));
+
+        assertThat(end.failure()).isEmpty();
+        assertThat(trial.hosts.done()).containsExactly("h2 put a=one", "h3 put a=one", "h1 put a=one");
+    }
 }

@@ -6,6 +6,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -513,5 +514,26 @@ final class PlanRunnerTest {
             """);
         assertThat(end.failure()).isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h1 put first=false", "h1 put leader=false", "h1 put last=true");
+    }
+
+    @Test
+    void the_plan_evaluates_until_with_the_facts_of_the_same_attempt() throws Exception {
+        trial.hosts.of("h1").put("leader", "yes");
+        trial.run("""
+            - hosts: h1
+              tasks:
+                - {keep: {key: a}, until: keep.leads, retries: 1, delay: 1s}
+            """);
+        assertThat(trial.plans
+                        .getFirst()
+                        .plays()
+                        .getFirst()
+                        .tasks()
+                        .getFirst()
+                        .outlooks()
+                        .getFirst()
+                        .turns())
+                .singleElement()
+                .isInstanceOf(PlannedOutcome.Same.class);
     }
 }

@@ -1,0 +1,46 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.plan.TaskEvaluation;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Evaluates a task on one host without changing the host, and registers its result as a normal run would. */
+record ReadOnlyTaskRun(RunContext context, Play play, Task task, String host) {
+    /** Observes the host for one iteration that is not skipped. */
+    @FunctionalInterface
+    interface Observer {
+        /** Returns the iteration's result, or empty if it has none. */
+        Optional<Value.MapValue> observe(CallResolution iteration) throws Failure, InterruptedException;
+    }
+
+    /** Evaluates every iteration. If one has no result, the registered variable becomes unknown rather than stale. */
+    void run(Observer observer) throws Failure, InterruptedException {
+        List<CallResolver.Iteration> iterations = context.calls().iterations(play, task, context.host(host), learned());
+        List<Value.MapValue> results = new ArrayList<>();
+        for (CallResolver.Iteration iteration : iterations) {
+            CallResolution resolution = iteration.prepare(learned());
+            if (resolution instanceof CallResolution.Skipped) {
+                results.add(RegisteredResultBuilder.skipped());
+            } else {
+                observer.observe(resolution).ifPresent(results::add);
+            }
+        }
+        TaskEvaluation evaluation = new TaskEvaluation(play, task, context.host(host), learned());
+        if (!evaluation.keepsRegistered()) {
+            evaluation.register(context.values(), results, results.size() == iterations.size());
+        }
+    }
+
+    private NameBindings learned() {
+        return context.values().bindings(host);
+    }
+}
