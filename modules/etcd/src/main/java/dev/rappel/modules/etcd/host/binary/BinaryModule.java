@@ -127,7 +127,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             return readOnly.get().blocked();
         }
         Optional<MissingEtcdutl> etcdutl = MissingEtcdutl.of(state, call.args());
-        boolean mustStage = !state.isStaged() && (stage || old || etcdutl.isPresent());
+        boolean mustStage = !state.isStaged() && ((stage && !state.isInstalled()) || old || etcdutl.isPresent());
         Optional<HostProblem> barred =
                 mustStage ? VersionChangeCheck.noexecDirectory(state.member()) : Optional.empty();
         if (barred.isPresent()) {

@@ -54,6 +54,13 @@ public record BinaryState(DiscoveredMember member, String version, Map<String, S
         return kept || staged().entrySet().containsAll(wanted.entrySet());
     }
 
+    /** Whether a systemd member already has every desired binary in place. */
+    boolean isInstalled() {
+        return member.isUnit()
+                && member.programs().keySet().containsAll(wanted.keySet())
+                && outdated().isEmpty();
+    }
+
     /** Returns the SHA-256 of the staged binaries of this version, by name. */
     Map<String, String> staged() {
         return member.staged().getOrDefault(version, Map.of());

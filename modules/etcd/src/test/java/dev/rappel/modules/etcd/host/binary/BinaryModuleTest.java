@@ -62,4 +62,22 @@ final class BinaryModuleTest {
         assertThat(described("/opt/etcd-v3.7.1", "3.6.14", "3.7.1")).isEqualTo("3.6.14 → 3.7.1");
         assertThat(described("/opt/go1.25/etcd", "3.7.1", "3.6.14")).isEqualTo("3.7.1 → 3.6.14");
     }
+
+    @Test
+    void a_release_that_is_installed_is_not_staged() throws Exception {
+        DiscoveredMember member = TestMember.of(
+                TestMember.unit("[Service]\nExecStart=/usr/bin/etcd\n"), "program etcd 00 3.7.4 - /usr/bin/etcd");
+        BinaryArguments args = new BinaryArguments(
+                VersionNumber.parse("3.7.4").orElseThrow(),
+                Optional.empty(),
+                true,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                "etcd");
+        BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
+
+        assertThat(module.diff(new BinaryState(member, "3.7.4", Map.of("etcd", "00"), false), ModuleCall.of(args)))
+                .isInstanceOf(Change.None.class);
+    }
 }
