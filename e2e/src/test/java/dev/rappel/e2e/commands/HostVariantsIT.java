@@ -192,4 +192,18 @@ final class HostVariantsIT {
         run(0, first);
         assertThat(exec("cat /srv/new/sysctl.d/50.conf")).isEqualTo("vm.swappiness = 1\n");
     }
+
+    @Test
+    void zypper_installs_and_rolls_back_although_it_skips_a_repository() throws Exception {
+        usePackageTool("zypper");
+        exec("add-rpms extra 1.0 && zypper -n refresh && zypper -n addrepo --refresh dir:/srv/missing missing");
+        try {
+            assertThat(run(8, "package: {name: extra}", FAILING_TASK)).contains("extra");
+            assertThat(versions("extra")).isEmpty();
+            run(0, "package: {name: extra}");
+            assertThat(versions("extra")).containsExactly("1.0");
+        } finally {
+            exec("zypper -n removerepo missing");
+        }
+    }
 }

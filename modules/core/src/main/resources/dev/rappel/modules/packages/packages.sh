@@ -128,6 +128,13 @@ resolve_version() {
   esac
   echo "${newest:+${1%%=*}=}${newest:-$1}"
 }
+# 100 to 103 are news, such as that a reboot is needed, and 106 means that a repository was skipped (zypper(8)).
+run_zypper() {
+  zypper --non-interactive "$@"
+  rc=$?
+  case $rc in 10[0-3] | 106) return 0 ;; esac
+  return $rc
+}
 zypper_() {
   [ -n "$want$there" ] || return 0
   want=$(for n in $want; do resolve_version "$n"; done)
@@ -135,14 +142,10 @@ zypper_() {
   # A version that is named may be older than the one that is there.
   case $want in *=*) agree="$agree --oldpackage" ;; esac
   case $state$there in
-  'latest *') zypper --non-interactive "$@" update $agree $dry ;;
-  absent) zypper --non-interactive "$@" remove $dry $want ;;
-  *) zypper --non-interactive "$@" install $agree $dry $want $there ;;
+  'latest *') run_zypper "$@" update $agree $dry ;;
+  absent) run_zypper "$@" remove $dry $want ;;
+  *) run_zypper "$@" install $agree $dry $want $there ;;
   esac
-  rc=$?
-  # 100 to 103 are news, such as that a reboot is needed (zypper(8)).
-  case $rc in 10[0-3]) return 0 ;; esac
-  return $rc
 }
 
 # Prints the program that changes packages now, if any: whoever has one of these files locked, and open, as numbers of
@@ -213,7 +216,7 @@ look_zypper() {
   [ $rc = 0 ] || exit $rc
   echo 'can be had'
   all=$(printf '%s\n' "$plan" | sed -n 's/.*<solvable .*name="\([^"]*\)".*/\1/p')
-  [ -z "$all" ] || [ "$there" = ' *' ] || zypper --non-interactive --xmlout search --details --match-exact $all
+  [ -z "$all" ] || [ "$there" = ' *' ] || run_zypper --xmlout search --details --match-exact $all
 }
 
 # Rolls packages back: name=version returns to that version, +name=version is installed again, -name=version is removed,
@@ -248,8 +251,8 @@ back() {
       for n in $gone; do old="$old -$n"; done
       gone=
     fi
-    [ -z "$old" ] || zypper --non-interactive install --oldpackage -- $old || return
-    [ -z "$gone" ] || zypper --non-interactive remove $gone
+    [ -z "$old" ] || run_zypper install --oldpackage -- $old || return
+    [ -z "$gone" ] || run_zypper remove $gone
     ;;
   *)
     swap=
