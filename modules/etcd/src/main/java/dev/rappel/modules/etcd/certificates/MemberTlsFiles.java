@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * The certificate, key and CA files in a member's configuration.
@@ -131,11 +132,40 @@ record MemberTlsFiles(
 
     private boolean issuesPeerCertificate(List<X509Certificate> cas) throws Failure {
         Optional<HostFile> file = file("peer-cert-file");
-        return file.isEmpty()
-                || file.get().certificates().stream()
-                        .anyMatch(certificate -> cas.stream()
-                                .anyMatch(ca ->
-                                        ca.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())));
+        return file.isEmpty() || reaches(file.get().certificates(), cas);
+    }
+
+    /** Whether one of the CAs has issued the leaf of the chain or one of its unexpired intermediates. */
+    private static boolean reaches(List<X509Certificate> chain, List<X509Certificate> cas) {
+        return Stream.concat(
+                        Stream.of(chain.getFirst()),
+                        chain.stream().skip(1).takeWhile(intermediate -> !isExpired(intermediate)))
+                .anyMatch(certificate -> cas.stream()
+                        .anyMatch(ca -> ca.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())));
+    }
+
+    /** Whether a certificate has expired, or an intermediate CA without which it is not trusted. */
+    boolean hasExpiredCertificate(Instant now) throws Failure {
+        for (String prefix : KEY_PAIR_PREFIXES) {
+            Optional<HostFile> file = file(prefix + "cert-file");
+            if (file.isEmpty()) {
+                continue;
+            }
+            List<X509Certificate> chain = file.get().certificates();
+            Optional<HostFile> cas = file(prefix.startsWith("peer-") ? "peer-trusted-ca-file" : "trusted-ca-file");
+            if (now.isAfter(chain.getFirst().getNotAfter().toInstant())
+                    || (chain.stream().anyMatch(MemberTlsFiles::isExpired)
+                            && !reaches(
+                                    chain,
+                                    cas.isEmpty()
+                                            ? List.of()
+                                            : cas.get().certificates().stream()
+                                                    .filter(ca -> !isExpired(ca))
+                                                    .toList()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static boolean isExpired(X509Certificate certificate) {

@@ -78,19 +78,9 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
 
     private static boolean isWorking(List<RenewedMember> members, Instant now) throws Failure {
         for (RenewedMember member : members) {
-            if (member.current().member().process().isEmpty()) {
+            if (member.current().member().process().isEmpty()
+                    || member.current().hasExpiredCertificate(now)) {
                 return false;
-            }
-            for (String whom : MemberTlsFiles.KEY_PAIR_PREFIXES) {
-                Optional<HostFile> file = member.current().file(whom + "cert-file");
-                if (file.isPresent()
-                        && now.isAfter(file.get()
-                                .certificates()
-                                .getFirst()
-                                .getNotAfter()
-                                .toInstant())) {
-                    return false;
-                }
             }
         }
         return true;

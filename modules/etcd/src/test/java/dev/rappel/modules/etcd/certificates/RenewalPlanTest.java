@@ -256,4 +256,22 @@ final class RenewalPlanTest {
             """.formatted(host, more);
         return TestMember.of("node " + host, TestMember.unit(unit), "program etcd 00 3.6.14 - /usr/bin/etcd");
     }
+
+    @Test
+    void members_behind_an_expired_intermediate_ca_do_not_count_as_working() throws Exception {
+        String expired = next.certificate(old, Duration.ofDays(-1));
+        Identity leaf = good(next, "a");
+        a = new Identity(leaf.certificate() + expired, leaf.key());
+        Instant now = Instant.now();
+
+        assertThat(member("a", a).current().hasExpiredCertificate(now)).isTrue();
+
+        trusted += expired;
+        assertThat(member("a", a).current().expiredCaOptions()).containsExactly("peer-trusted-ca-file");
+
+        trusted = next.certificate();
+        assertThat(member("a", a).current().hasExpiredCertificate(now))
+                .as("with a path that avoids the expired certificate")
+                .isFalse();
+    }
 }

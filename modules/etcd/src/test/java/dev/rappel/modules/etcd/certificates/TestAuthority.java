@@ -41,7 +41,11 @@ final class TestAuthority {
 
     /** The same, confirmed by another one. */
     String certificate(TestAuthority by) throws Exception {
-        JcaX509v3CertificateBuilder builder = by.builder(name, own, Duration.ofDays(1000));
+        return certificate(by, Duration.ofDays(1000));
+    }
+
+    String certificate(TestAuthority by, Duration left) throws Exception {
+        JcaX509v3CertificateBuilder builder = by.builder(name, own, left);
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         return by.signed(builder);
     }
