@@ -7,13 +7,17 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.host.restart.RevocationListCheck;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds problems that would block a later step of a change across several minor versions, so that they are reported
@@ -69,15 +73,34 @@ final class LaterSteps {
             if (member.runsOldConfig() || member.runsOldBinary()) {
                 return List.of();
             }
-            return member.process().flatMap(DiscoveredMember.RunningMember::version).stream()
-                    .flatMap(version ->
-                            VersionChangeCheck.ofLaterSteps(member, MinorVersion.of(version), target).stream())
-                    .map(problem ->
-                            new ClusterProblem(host.name(), "a later step refuses " + problem.what(), problem.help()))
+            Optional<MinorVersion> running = member.process()
+                    .flatMap(DiscoveredMember.RunningMember::version)
+                    .map(MinorVersion::of);
+            if (running.isEmpty()) {
+                return List.of();
+            }
+            List<HostProblem> problems =
+                    new ArrayList<>(VersionChangeCheck.ofLaterSteps(member, running.get(), target));
+            problems.addAll(ofFiles(host, member, running.get(), target));
+            return problems.stream()
+                    .map(problem -> new ClusterProblem(
+                            host.name(), "a later step would be refused: " + problem.what(), problem.help()))
                     .toList();
         } catch (Failure unavailable) {
             return List.of(); // The first step's preflight reports why.
         }
+    }
+
+    /** Checks the files that an upgrade beyond the next minor version must be able to read. */
+    private static List<HostProblem> ofFiles(
+            HostAccess host, DiscoveredMember member, MinorVersion running, MinorVersion target)
+            throws Failure, InterruptedException {
+        if (running.next().compareTo(target) >= 0) {
+            return List.of();
+        }
+        List<HostProblem> problems = new ArrayList<>(RevocationListCheck.findings(host, member, target));
+        V2KeysCheck.ofLaterStep(host, member, running, target).ifPresent(problems::add);
+        return problems;
     }
 
     /** Checks the release of each step, given in order. */

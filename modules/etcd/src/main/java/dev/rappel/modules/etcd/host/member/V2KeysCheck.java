@@ -31,6 +31,14 @@ public final class V2KeysCheck {
      */
     private static final String IN_LOG = "PUT\\032./[12]/|(QGET|POST|DELETE)\\032";
 
+    private static final HostProblem PROBLEM = new HostProblem(
+            "it has v2 keys in its data or v2 requests in its WAL, so etcd " + LAST_V2_MINOR.next()
+                    + " would not start",
+            "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive,"
+                    + " user remove, role remove), which requires enable-v2 on the members; then"
+                    + " restart all members without it and with a snapshot-count of 10, write 20 keys,"
+                    + " and run this again");
+
     private V2KeysCheck() {}
 
     /**
@@ -46,14 +54,20 @@ public final class V2KeysCheck {
                         .map(MinorVersion::of)
                         .filter(LAST_V2_MINOR::equals)
                         .isPresent();
-        return affected && (isInSnapshot(host, member) || isInLog(host, member))
-                ? Optional.of(new HostProblem(
-                        "it has v2 keys in its data or v2 requests in its WAL, so etcd " + to + " would not start",
-                        "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive,"
-                                + " user remove, role remove), which requires enable-v2 on the members; then"
-                                + " restart all members without it and with a snapshot-count of 10, write 20 keys,"
-                                + " and run this again"))
+        return affected && (isInSnapshot(host, member, LAST_V2_MINOR) || isInLog(host, member))
+                ? Optional.of(PROBLEM)
                 : Optional.empty();
+    }
+
+    /**
+     * Returns a problem if a member older than 3.5 has v2 keys and the target is newer. Only the raft snapshot is
+     * searched, because the WAL may have been purged by the time that step starts.
+     */
+    public static Optional<HostProblem> ofLaterStep(
+            HostAccess host, DiscoveredMember member, MinorVersion running, MinorVersion target)
+            throws Failure, InterruptedException {
+        boolean affected = running.compareTo(LAST_V2_MINOR) < 0 && target.compareTo(LAST_V2_MINOR) > 0;
+        return affected && isInSnapshot(host, member, running) ? Optional.of(PROBLEM) : Optional.empty();
     }
 
     /**
@@ -68,8 +82,9 @@ public final class V2KeysCheck {
         }
     }
 
-    private static boolean isInSnapshot(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
-        Optional<DataDirectory> data = UnreadableWalEntries.data(member, member.config(LAST_V2_MINOR))
+    private static boolean isInSnapshot(HostAccess host, DiscoveredMember member, MinorVersion running)
+            throws Failure, InterruptedException {
+        Optional<DataDirectory> data = UnreadableWalEntries.data(member, member.config(running))
                 .filter(directory -> !directory.snapshot().isEmpty());
         if (data.isEmpty()) {
             return false;
