@@ -114,4 +114,42 @@ final class PrintedRemediesIT {
                 .contains("Cancel the downgrade");
         roll.assertAllOn(newer.toString());
     }
+
+    @Test
+    void v2_keys_block_a_ladder_to_3_6_before_its_first_step() throws Exception {
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(3, Playbook34.TOO_OLD).flag("enable-v2", "true").flag("snapshot-count", "10"));
+        Path releases = Files.createDirectory(roll.directory().resolve("releases"));
+        for (EtcdVersion version : List.of(new EtcdVersion(3, 5, 36), TestSite.NEW)) {
+            Path archive = site.release(version).archive();
+            Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
+        }
+        String writeKeys = "for i in $(seq 20); do ETCDCTL_API=2 etcdctl --endpoints \"$1\" set /k$i v || exit; done";
+        assertThat(roll.host("etcd1")
+                        .exec(writeKeys, roll.cluster().members().getFirst().clientUrl())
+                        .ok())
+                .isTrue();
+
+        LocalCommand.Result plan =
+                roll.rappel("plan", CHANGE_VERSION, "-e", "etcd_archives=" + releases, "-e", "etcd_target=3.6");
+
+        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+        assertThat((plan.out() + plan.err()).replaceAll("\\s+", " ")).contains("v2 keys in its data");
+    }
+
+    @Test
+    void clean_up_keeps_a_binary_that_is_named_like_a_backup_and_in_use() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        String link = "cd /usr/local/bin && cp etcd etcd.3.5.36 && mv etcd etcd.$1 && ln -s etcd.$1 etcd";
+        assertThat(roll.host("etcd1").exec(link, TestSite.NEW.toString()).ok()).isTrue();
+
+        succeeds(roll, Command.PLAYBOOKS.resolve("etcd-clean-up.yml"), "-y");
+
+        assertThat(roll.host("etcd1")
+                        .exec("cd /usr/local/bin && ls etcd.*")
+                        .out()
+                        .lines())
+                .containsExactly("etcd." + TestSite.NEW);
+        assertThat(roll.host("etcd1").exec("systemctl restart etcd").ok()).isTrue();
+    }
 }

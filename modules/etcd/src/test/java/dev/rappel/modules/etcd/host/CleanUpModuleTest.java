@@ -8,6 +8,9 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -74,5 +77,43 @@ final class CleanUpModuleTest {
                         .ok())
                 .isTrue();
         assertThat(root.resolve("own")).isEmptyDirectory();
+    }
+
+    private List<String> leftoversOfBinary(String binary, String... more) throws Exception {
+        List<String> lines = new ArrayList<>(List.of(more));
+        lines.addFirst("program etcd 00 3.6.14 - " + root.resolve(binary));
+        return CleanUpModule.leftovers(new LocalHost(root.resolve("own")), TestMember.of(lines.toArray(String[]::new)))
+                .stream()
+                .map(leftover -> Path.of(leftover.path()).getFileName().toString())
+                .toList();
+    }
+
+    @Test
+    void keeps_the_files_that_the_binary_links_to_and_copies_made_by_operators() throws Exception {
+        for (String name : List.of("etcd.3.6.14", "etcd.3.7.1", "etcd.3.7.0-rc.1", "etcd.20240101", "etcd.3.5.9.bak")) {
+            Files.createFile(root.resolve(name));
+        }
+        Files.createSymbolicLink(root.resolve("etcd.3.6.14.link"), Path.of("etcd.3.6.14"));
+        Files.createSymbolicLink(root.resolve("etcd"), root.resolve("etcd.3.6.14.link"));
+
+        assertThat(leftoversOfBinary("etcd")).containsExactlyInAnyOrder("etcd.3.7.1", "etcd.3.7.0-rc.1");
+    }
+
+    @Test
+    void lists_a_version_directory_only_if_rappel_created_it_and_nobody_uses_or_has_edited_it() throws Exception {
+        for (String version : List.of("current", "linked", "edited", "unused", "foreign")) {
+            Path directory = Files.createDirectory(root.resolve("v-" + version));
+            Files.createFile(directory.resolve("etcd.conf"));
+            if (!version.equals("foreign")) {
+                Files.createFile(directory.resolve(".rappel-created"));
+            }
+            Files.createFile(directory.resolve("etcd"));
+        }
+        Files.setLastModifiedTime(root.resolve("v-edited/.rappel-created"), FileTime.from(Instant.EPOCH));
+        Files.createSymbolicLink(root.resolve("current"), Path.of("v-current"));
+        Files.createSymbolicLink(root.resolve("previous"), Path.of("v-linked"));
+
+        assertThat(leftoversOfBinary("current/etcd", "turn etcd " + root.resolve("current") + " v-current"))
+                .containsExactly("v-unused");
     }
 }

@@ -20,14 +20,53 @@ backups() {
     root=$up/.rappel-backup up=${up%/*}
   done
 }
+# The path $1 with symlinks resolved in its directory only.
+entry() { printf '%s/%s\n' "$(readlink -f -- "${1%/*}/")" "${1##*/}"; }
+# Whether the symlink $1 leads to or through $2. Backups are hard links, so `test -ef` cannot tell.
+leads_to() {
+  step=$1 hops=0
+  while [ -L "$step" ] && [ "$((hops += 1))" -le 40 ]; do
+    target=$(readlink -- "$step")
+    case $target in /*) step=$target ;; *) step=${step%/*}/$target ;; esac
+    [ "$(entry "$step")" != "$(entry "$2")" ] || return 0
+  done
+  return 1
+}
+# Earlier versions of the binary $1, which are named after their version.
+kept_binaries() {
+  for kept in "$1".[0-9]*; do
+    printf '%s\n' "${kept#"$1".}" | grep -qxE '[0-9]\.[0-9]+\.[0-9]+(-[a-z]+\.?[0-9]*)?(\.link)?' || continue
+    leads_to "$1" "$kept" || size "$kept"
+  done
+}
+# Whether a process runs from the directory $1, or a symlink beside it or beside the symlink $2 selects it.
+is_selected() {
+  [ -z "$(find /proc/[0-9]*/exe -maxdepth 0 -lname "$1/*" 2>/dev/null)" ] || return 0
+  for link in "${1%/*}"/* "${2%/*}"/*; do
+    if [ -L "$link" ]; then case $(readlink -f -- "$link")/ in "$1"/*) return 0 ;; esac; fi
+  done
+  return 1
+}
+# Unused copies that place.sh has made beside the directory behind the symlink $1. A copy in which anything but the
+# binaries has changed since may hold the operator's work.
+unused_copies() {
+  for marker in "$(dirname -- "$(readlink -f -- "$1")")"/*/.rappel-created; do
+    copy=${marker%/*}
+    if [ ! -f "$marker" ] || [ -L "$copy" ] || is_selected "$copy" "$1"; then continue; fi
+    edited=$(find "$copy" ! -type d -cnewer "$marker" | grep -vE '/(\.rappel-created|etcd(ctl|utl)?(\.[0-9][^/]*)?)$')
+    [ -n "$edited" ] || size "$copy"
+  done
+}
 u=$1 backups=$2; shift 2
 while [ "$1" != -- ]; do
   if [ -L "$1" ] && [ -d "$1" ]; then
-    # A link to one of several version directories, which are the operator's; a partial copy is ours.
+    # A link to one of several version directories.
     real=$(readlink -f -- "$1")
     size "$1.rappel-new" "${real%/*}"/*.rappel-new
+    unused_copies "$1"
   else
-    size "$1".[0-9]* "$1.rappel-new"
+    kept_binaries "$1"
+    size "$1.rappel-new"
     backups "$1"
   fi
   shift

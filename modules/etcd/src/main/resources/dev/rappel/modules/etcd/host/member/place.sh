@@ -8,7 +8,8 @@ if [ ! -e "$to" ]; then
   if [ -d "$top" ]; then
     # What lies beside the program may be needed as well.
     rm -rf -- "$to.rappel-new"
-    nice -n 10 cp -a -- "$top" "$to.rappel-new" && mv -T -- "$to.rappel-new" "$to" || exit
+    nice -n 10 cp -a -- "$top" "$to.rappel-new" && touch -- "$to.rappel-new/.rappel-created" &&
+      mv -T -- "$to.rappel-new" "$to" || exit
   else mkdir -p -- "${to%/*}" || exit
   fi
 fi

@@ -111,6 +111,7 @@ class ActivationTest {
         assertThat(Files.readSymbolicLink(name)).isEqualTo(Path.of("current/etcd"));
         assertThat(Files.readSymbolicLink(current)).isEqualTo(Path.of("v3.6.14"));
         assertThat(current.resolve("etcd.conf")).hasContent("name: a");
+        assertThat(current.resolve(".rappel-created")).exists();
         assertThat(old.resolve("etcd")).hasContent("3.7.1");
         assertThat(kept).hasContent("3.7.1");
         for (int i = 0; i < 2; i++) {
