@@ -194,7 +194,8 @@ public interface Module<A extends Record, S> {
     /**
      * Checks whether the target of an act may be interrupted again for a rollback, and whether the previous state can
      * still be restored. For example, an old binary may be unable to read data written by the new version. Called
-     * only if the approval from {@link #guard} depended on other hosts. A denial leaves the host as it is, and must
+     * before anything on the host is undone, for every disruptive change that has {@link Undo.Steps} or whose approval
+     * from {@link #guard} depended on other hosts. A denial leaves the host as it is, and must
      * explain in its help text how to complete the change.
      */
     default GuardVerdict guardUndo(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {

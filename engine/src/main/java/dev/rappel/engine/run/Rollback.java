@@ -118,6 +118,7 @@ final class Rollback {
     private Optional<Failure> all(List<StartedChange> changes) throws Failure, InterruptedException {
         try (services) {
             services.checkAll(changes);
+            checkModuleGuards(changes);
             steps(changes);
             List<Failure> failures = runFollowUps(changes);
             if (failures.isEmpty()) {
@@ -125,6 +126,24 @@ final class Rollback {
             }
             failures.addAll(new RollbackVerification(changes, failures.isEmpty()).all());
             return together(failures);
+        }
+    }
+
+    /**
+     * Lets the module of each disruptive change refuse the rollback before anything is undone. This follows the service
+     * guards, because the answer may change while they wait or transfer leadership.
+     */
+    private void checkModuleGuards(List<StartedChange> changes) throws Failure, InterruptedException {
+        for (StartedChange change : changes) {
+            boolean approved = initialApproval
+                    .filter(approval -> approval.guarded().equals(change))
+                    .isPresent();
+            if (!approved
+                    && change.disrupts()
+                    && change.undo() instanceof Undo.Steps
+                    && change.guardUndo(host(change)) instanceof GuardVerdict.Denied denied) {
+                throw RollbackGuard.refusal(change, denied);
+            }
         }
     }
 

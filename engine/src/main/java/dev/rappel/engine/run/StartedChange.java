@@ -86,6 +86,11 @@ final class StartedChange {
         return acts().stream().filter(Act::disrupts).findFirst();
     }
 
+    /** Whether a disruptive act has started. */
+    boolean disrupts() {
+        return interrupted().isPresent();
+    }
+
     boolean changesAnything() {
         return ready.changesAnything(acts());
     }
@@ -148,7 +153,7 @@ final class StartedChange {
     }
 
     boolean isGuarded() {
-        return guarded && interrupted().isPresent();
+        return guarded && disrupts();
     }
 
     /** Records that a member of a guarded service has recovered after this change. */

@@ -1,6 +1,5 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.text.Failure;
@@ -30,7 +29,7 @@ record UnfinishedHostRollback(RunContext context, HostPartitions parts, String h
                 unguarded.stream().filter(b -> !kept.contains(b)).toList();
         if (toUndo.isEmpty()
                 || (unguarded.stream().anyMatch(UnfinishedHostRollback::isIrreversible)
-                        && unguarded.stream().noneMatch(UnfinishedHostRollback::interrupted))) {
+                        && unguarded.stream().noneMatch(StartedChange::disrupts))) {
             return new Result(false, Optional.empty());
         }
         Optional<Failure> stuck = new Rollback(context, parts).undo(host, toUndo, unguarded.size() < all.size());
@@ -58,9 +57,5 @@ record UnfinishedHostRollback(RunContext context, HostPartitions parts, String h
 
     private boolean isOfTask(StartedChange change) {
         return change.place().task() == task;
-    }
-
-    private static boolean interrupted(StartedChange change) {
-        return change.acts().stream().anyMatch(Act::disrupts);
     }
 }

@@ -234,6 +234,15 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
                 : GuardVerdict.UNCONDITIONAL;
     }
 
+    /** Refuses a rollback once the host has the key {@code migrated}. */
+    @Override
+    public GuardVerdict guardUndo(HostAccess host, ModuleCall<Arguments> call, Act act)
+            throws Failure, InterruptedException {
+        return read(host, "migrated").isPresent()
+                ? new GuardVerdict.Denied("the data is too new", "finish the upgrade", ModuleCall.nothing())
+                : guard(host, call, act);
+    }
+
     @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return argumentNames.contains("mode");

@@ -22,6 +22,8 @@ final class ServiceGuardTest {
     private static final String START = "  - keep: {key: db, value: up, mode: starts}\n";
     private static final String EDIT = "  - keep: {key: conf, value: new}\n";
 
+    private static final String FAIL = "  - keep: {key: last, value: x, mode: fails}\n";
+
     private final Trial trial;
     private final MemoryGuard guard;
 
@@ -239,5 +241,26 @@ final class ServiceGuardTest {
                 .extracting(GuardedCluster::hosts)
                 .containsExactly(List.of("h2", "h1"), List.of("h3"));
         assertThat(trial.hosts.done().getLast()).isEqualTo("h1 put pid=new");
+    }
+
+    @Test
+    void the_module_that_stopped_a_member_can_refuse_the_rollback() throws Exception {
+        trial.hosts.onPut = (host, _) -> trial.hosts.of(host).put("migrated", "yes");
+
+        Failure failure = trial.run(play("  serial: 1\n", STOP + EDIT + START + FAIL))
+                .failure()
+                .orElseThrow();
+
+        assertThat(failure.kind()).isEqualTo(Failure.Kind.STUCK);
+        assertThat(failure.why()).contains("the data is too new");
+        assertThat(trial.hosts.done())
+                .containsExactly("h2 put db=down", "h2 put conf=new", "h2 put db=up", "h2 put last=x");
+    }
+
+    @Test
+    void a_stop_is_rolled_back_if_its_module_allows_it() throws Exception {
+        assertThat(trial.kindOf(play("  serial: 1\n", STOP + EDIT + START + FAIL)))
+                .isEqualTo(Failure.Kind.PUT_BACK);
+        assertThat(trial.hosts.of("h2")).doesNotContainKeys("db", "conf");
     }
 }

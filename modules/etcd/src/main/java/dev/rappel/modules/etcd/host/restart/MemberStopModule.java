@@ -45,8 +45,12 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
      */
     public record State(DiscoveredMember member, boolean running) {}
 
-    /** The process that an act stops, which its rollback would start again. */
-    private record StoppedProcess(DiscoveredMember.RunningMember process) implements Effect {}
+    /**
+     * The process that an act stops, which its rollback would start again.
+     *
+     * @param invocation the unit's InvocationID, which systemd keeps until the next start; empty before systemd 232
+     */
+    private record StoppedProcess(DiscoveredMember.RunningMember process, String invocation) implements Effect {}
 
     public static final ModuleSpec<MemberStopArguments> SPEC = ModuleSpec.of(
                     "etcd.stop", MemberStopArguments.class, """
@@ -121,7 +125,12 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
                 .declaring(List.of(
                         new Disruption(member.supervisor().target(member), Disruption.Extent.LASTING),
                         new PlannedUnitState(member.unit(), false)))
-                .declaring(member.process().map(StoppedProcess::new).stream().toList());
+                .declaring(
+                        member
+                                .process()
+                                .map(process -> new StoppedProcess(process, member.property("InvocationID")))
+                                .stream()
+                                .toList());
         return new Change.Some<>(List.of(act), new State(member.stopped(), false), Set.of());
     }
 
@@ -160,9 +169,12 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     @Override
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
             throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        if (!mayHaveStartedSince(act, member)) {
+            return GuardVerdict.UNCONDITIONAL;
+        }
         Optional<DiscoveredMember.RunningMember> previous =
                 act.effects(StoppedProcess.class).map(StoppedProcess::process).findFirst();
-        DiscoveredMember member = discovery.on(host, call.args().access().unit());
         PlannedMemberStart replacement = new PlannedMemberStart(
                 member.supervisor(),
                 member.installed(),
@@ -172,6 +184,14 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
         return RollbackCompatibilityCheck.refusal(
                         host, MemberAccessByHost.of(call, MemberStopArguments::access), replacement)
                 .orElseGet(() -> new GuardVerdict.Allowed(ModuleCall.nothing()));
+    }
+
+    /** Whether another binary may have opened the data since the member was stopped. */
+    static boolean mayHaveStartedSince(Act stop, DiscoveredMember member) {
+        String invocation = member.property("InvocationID");
+        return invocation.isEmpty()
+                || stop.effects(StoppedProcess.class)
+                        .noneMatch(stopped -> stopped.invocation().equals(invocation));
     }
 
     @Override

@@ -26,6 +26,7 @@ final class MemberStopModuleTest {
             "show Id=etcd.service",
             "show ActiveState=active",
             "show SubState=running",
+            "show InvocationID=a1",
             "program etcd 00 3.7.1 - /bin/etcd",
             "pid 7",
             "exe_sha 00",
@@ -80,5 +81,17 @@ final class MemberStopModuleTest {
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
                         blocked -> assertThat(blocked.help()).contains("etcd.start"));
+    }
+
+    @Test
+    void only_an_unchanged_invocation_proves_that_no_other_binary_has_run() {
+        Act stopped = act(planStop(RUNNING));
+
+        assertThat(MemberStopModule.mayHaveStartedSince(stopped, TestMember.of("show InvocationID=a1")))
+                .isFalse();
+        assertThat(MemberStopModule.mayHaveStartedSince(stopped, TestMember.of("show InvocationID=b2")))
+                .isTrue();
+        assertThat(MemberStopModule.mayHaveStartedSince(stopped, TestMember.of("show ActiveState=inactive")))
+                .isTrue();
     }
 }
