@@ -12,6 +12,9 @@ public interface ServiceMember {
     /** The identity of the member's cluster; empty if the guard cannot query it. */
     Optional<String> clusterId();
 
+    /** The unit that runs the member, which distinguishes it from other members on its host. */
+    String unit();
+
     /** Whether the member is currently the leader of its cluster. Returns false if that cannot be determined. */
     boolean isLeader(HostAccess host) throws InterruptedException;
 
@@ -57,7 +60,8 @@ public interface ServiceMember {
      * Context from the engine that a guard cannot get by querying the cluster.
      *
      * @param serial whether the play works on one host at a time
-     * @param stopped during planning, the other members of the cluster that earlier acts will have stopped
+     * @param stopped the other members of the cluster that the same act takes down and, during planning, those that
+     *     earlier acts will have stopped
      * @param started during planning, the targets that earlier acts will have started on other hosts
      */
     record Situation(Purpose purpose, boolean serial, List<ServiceMember> stopped, List<Disruption.Target> started) {
@@ -66,7 +70,7 @@ public interface ServiceMember {
             started = List.copyOf(started);
         }
 
-        /** Returns the context for a run, in which there are no planned stops or starts to simulate. */
+        /** Returns the context for a live check of an act that takes down only this member. */
         public static Situation live(Purpose purpose, boolean serial) {
             return new Situation(purpose, serial, List.of(), List.of());
         }

@@ -2,6 +2,7 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,5 +25,21 @@ public record AffectedMember(String service, ServiceMember member, String host, 
                 && (member.clusterId().isEmpty()
                         || other.member.clusterId().isEmpty()
                         || member.clusterId().equals(other.member.clusterId()));
+    }
+
+    /** Whether both describe the same member, possibly found at different times. */
+    public boolean isSameMember(AffectedMember other) {
+        return service.equals(other.service)
+                && host.equals(other.host)
+                && member.unit().equals(other.member.unit());
+    }
+
+    /** Returns the other members in the list that are known to belong to this member's cluster. */
+    public List<ServiceMember> peersAmong(List<AffectedMember> members) {
+        return members.stream()
+                .filter(other ->
+                        member.clusterId().isPresent() && cluster().equals(other.cluster()) && !isSameMember(other))
+                .map(AffectedMember::member)
+                .toList();
     }
 }

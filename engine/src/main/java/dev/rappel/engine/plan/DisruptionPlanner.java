@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Simulates the planned disruptions against the service guards, in execution order, and blocks those that a cluster
@@ -261,14 +262,16 @@ final class DisruptionPlanner {
             });
             boolean lasting = MemberFinder.guardedDisruptions(finding.act()).stream()
                     .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
+            forgetStops(on, stop -> finding.members().stream().anyMatch(stop.member()::isSameMember));
             for (AffectedMember member : finding.members()) {
                 ClusterSummary summary = clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
                 summary.hosts.add(on);
                 if (finding.leaders().contains(member)) {
                     summary.leader = Optional.of(on);
                 }
-                forgetStops(on, stop -> stop.member().cluster().equals(member.cluster()));
-                switch (member.member().canSpare(access.to(on, member.rights()), situation(member, serial))) {
+
+                switch (member.member()
+                        .canSpare(access.to(on, member.rights()), situation(member, finding.members(), serial))) {
                     case GuardVerdict.Allowed allowed -> summary.warnings.addAll(allowed.warnings());
                     case GuardVerdict.Denied denied
                     when denied.remedy().isEmpty() -> block(place, call, denied.why(), denied.help());
@@ -285,7 +288,8 @@ final class DisruptionPlanner {
             }
         }
 
-        private ServiceMember.Situation situation(AffectedMember member, boolean serial) {
+        private ServiceMember.Situation situation(
+                AffectedMember member, List<AffectedMember> together, boolean serial) {
             List<Disruption.Target> started = new ArrayList<>();
             startedOn.forEach((target, hosts) -> {
                 if (member.member().isStartedBy(target)) {
@@ -298,8 +302,11 @@ final class DisruptionPlanner {
             return new ServiceMember.Situation(
                     ServiceMember.Purpose.PLAN,
                     serial,
-                    stoppedByCluster.getOrDefault(member.cluster(), List.of()).stream()
-                            .map(AffectedMember::member)
+                    Stream.concat(
+                                    stoppedByCluster.getOrDefault(member.cluster(), List.of()).stream()
+                                            .map(AffectedMember::member),
+                                    member.peersAmong(together).stream())
+                            .distinct()
                             .toList(),
                     started);
         }

@@ -115,7 +115,8 @@ final class GuardCheck implements AutoCloseable {
         for (AffectedMember member : members) {
             GuardVerdict verdict = withRemedies(
                     number,
-                    () -> context.stop().interruptibly(() -> play.canSpare(place, member, ServiceMember.Purpose.ACT)),
+                    () -> context.stop()
+                            .interruptibly(() -> play.canSpare(place, member, members, ServiceMember.Purpose.ACT)),
                     remedy -> member.member().prepare(play.host(place, member.host(), member.rights()), remedy));
             if (verdict instanceof GuardVerdict.Denied) {
                 return verdict;

@@ -55,11 +55,18 @@ record PlayGuards(
         return false;
     }
 
-    /** Queries the cluster to check whether it can tolerate losing the member. */
-    GuardVerdict canSpare(Event.TaskPlace place, AffectedMember member, ServiceMember.Purpose purpose)
+    /**
+     * Queries the cluster to check whether it can tolerate losing the member.
+     *
+     * @param together all members that the act takes down
+     */
+    GuardVerdict canSpare(
+            Event.TaskPlace place, AffectedMember member, List<AffectedMember> together, ServiceMember.Purpose purpose)
             throws Failure, InterruptedException {
         return member.member()
-                .canSpare(host(place, member.host(), member.rights()), ServiceMember.Situation.live(purpose, serial));
+                .canSpare(
+                        host(place, member.host(), member.rights()),
+                        new ServiceMember.Situation(purpose, serial, member.peersAmong(together), List.of()));
     }
 
     /** Waits for a member to recover, reconnecting if its host reboots. Returns false if the member is stopped. */

@@ -58,7 +58,7 @@ final class RollbackGuard implements AutoCloseable {
     private static void check(StartedChange change, List<AffectedMember> members) throws Failure, InterruptedException {
         PlayGuards guards = change.guards();
         for (AffectedMember member : members) {
-            GuardVerdict verdict = guards.canSpare(change.place(), member, ServiceMember.Purpose.ROLLBACK);
+            GuardVerdict verdict = guards.canSpare(change.place(), member, members, ServiceMember.Purpose.ROLLBACK);
             if (verdict instanceof GuardVerdict.Denied denied && denied.remedy().isPresent()) {
                 try {
                     member.member()

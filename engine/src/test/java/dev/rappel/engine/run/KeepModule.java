@@ -93,8 +93,10 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
                         : Optional.empty(),
                 mode.equals("guarded") || mode.equals("meets") || mode.equals("away") || mode.equals("ousts"),
                 mode.equals("carries") ? List.of(new Step.Put(LARGE)) : List.of());
-        Disruption.Target unit = new Disruption.Unit("db");
-        act = switch (mode) {
+        // A mode such as "stops storage" names another unit than db.
+        String[] verbAndUnit = mode.split(" ", 2);
+        Disruption.Target unit = new Disruption.Unit(verbAndUnit.length == 2 ? verbAndUnit[1] : "db");
+        act = switch (verbAndUnit[0]) {
             case "restarts", "fails_restart" ->
                 act.declaring(List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
             case "stops" -> act.declaring(List.of(new Disruption(unit, Disruption.Extent.LASTING)));

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Guards a service on {@link MemoryHosts}. The key {@code member} names a host's cluster, {@code
- * db=down} marks the member as down, and {@code leader} as the leader. A cluster spares one member.
+ * db=down} marks the member as down, and {@code leader} as the leader. A cluster spares one member. The key {@code twin} names the cluster of a second member on the host, in the unit {@code twin}. Both members require every other unit.
  */
 final class MemoryGuard implements ServiceGuard {
     private static final Act TRANSFER = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer");
@@ -43,7 +43,15 @@ final class MemoryGuard implements ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings) {
         searches.incrementAndGet();
         String cluster = hosts.of(host.name()).get("member");
-        return cluster == null || isDown(host.name()) ? List.of() : List.of(new MemoryMember(cluster));
+        String twin = hosts.of(host.name()).get("twin");
+        List<ServiceMember> members = new ArrayList<>();
+        if (cluster != null && !isDown(host.name()) && !targets.contains(new Disruption.Unit("twin"))) {
+            members.add(new MemoryMember(cluster, "db"));
+        }
+        if (twin != null && !targets.contains(new Disruption.Unit("db"))) {
+            members.add(new MemoryMember(twin, "twin"));
+        }
+        return members;
     }
 
     @Override
@@ -60,9 +68,11 @@ final class MemoryGuard implements ServiceGuard {
 
     private final class MemoryMember implements ServiceMember {
         private final String cluster;
+        private final String unit;
 
-        MemoryMember(String cluster) {
+        MemoryMember(String cluster, String unit) {
             this.cluster = cluster;
+            this.unit = unit;
         }
 
         private List<String> peers(HostAccess host) {
@@ -70,6 +80,11 @@ final class MemoryGuard implements ServiceGuard {
                     .filter(other -> !other.equals(host.name())
                             && cluster.equals(hosts.of(other).get("member")))
                     .toList();
+        }
+
+        @Override
+        public String unit() {
+            return unit;
         }
 
         @Override
@@ -84,7 +99,7 @@ final class MemoryGuard implements ServiceGuard {
 
         @Override
         public boolean isStartedBy(Disruption.Target target) {
-            return target.equals(new Disruption.Unit("db"));
+            return target.equals(new Disruption.Unit(unit));
         }
 
         @Override

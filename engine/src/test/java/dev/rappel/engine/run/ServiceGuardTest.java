@@ -20,6 +20,7 @@ final class ServiceGuardTest {
     private static final String RESTART = "  - keep: {key: pid, value: new, mode: restarts}\n";
     private static final String STOP = "  - keep: {key: db, value: down, mode: stops}\n";
     private static final String START = "  - keep: {key: db, value: up, mode: starts}\n";
+    private static final String RESTART_BOTH = "  - keep: {key: pid, value: new, mode: restarts storage}\n";
     private static final String EDIT = "  - keep: {key: conf, value: new}\n";
 
     private static final String FAIL = "  - keep: {key: last, value: x, mode: fails}\n";
@@ -262,5 +263,55 @@ final class ServiceGuardTest {
         assertThat(trial.kindOf(play("  serial: 1\n", STOP + EDIT + START + FAIL)))
                 .isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(trial.hosts.of("h2")).doesNotContainKeys("db", "conf");
+    }
+
+    private List<PlannedOutcome.Blocked> blocked() {
+        return trial.plans
+                .getFirst()
+                .outlooks()
+                .filter(PlannedOutcome.Blocked.class::isInstance)
+                .map(PlannedOutcome.Blocked.class::cast)
+                .toList();
+    }
+
+    @Test
+    void two_members_that_one_act_interrupts_count_together_in_the_plan() throws Exception {
+        trial.hosts.of("h3").put("twin", "a");
+
+        assertThat(trial.kindOf(play("", RESTART_BOTH))).isEqualTo(Failure.Kind.REFUSED);
+        assertThat(blocked()).hasSize(1);
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void two_members_that_one_act_interrupts_count_together_in_the_run() throws Exception {
+        trial.afterPlan = () -> trial.hosts.of("h2").put("twin", "a");
+
+        assertThat(trial.kindOf(play("", RESTART_BOTH))).isEqualTo(Failure.Kind.REFUSED);
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void two_members_that_one_act_interrupts_count_together_in_a_rollback() throws Exception {
+        trial.hosts.onPut = (host, _) -> trial.hosts.of(host).put("twin", "a");
+
+        assertThat(trial.kindOf(play("  serial: 1\n", RESTART_BOTH + FAIL))).isEqualTo(Failure.Kind.STUCK);
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");
+    }
+
+    @Test
+    void a_stop_counts_against_another_member_on_the_same_host() throws Exception {
+        trial.hosts.of("h2").put("twin", "a");
+        String restartTwin = "  - keep: {key: pid, value: new, mode: restarts twin}\n";
+
+        assertThat(trial.kindOf("- hosts: h2\n  tasks:\n" + STOP + restartTwin)).isEqualTo(Failure.Kind.REFUSED);
+        assertThat(blocked()).hasSize(1);
+    }
+
+    @Test
+    void members_of_different_clusters_may_go_down_together() throws Exception {
+        trial.hosts.of("h2").put("twin", "b");
+
+        assertThat(trial.run(play("", RESTART_BOTH)).failure()).isEmpty();
     }
 }
