@@ -89,7 +89,10 @@ final class GuardCheck implements AutoCloseable {
         }
         context.emit(new Event.GuardAsked(context.now(), place, act, verdict));
         return switch (verdict) {
-            case GuardVerdict.Allowed _ -> Optional.empty();
+            case GuardVerdict.Allowed _ -> {
+                change.interrupts(membersOf(act));
+                yield Optional.empty();
+            }
             case GuardVerdict.Denied denied ->
                 Optional.of(new AttemptResult.Failed(
                         Failure.of(Failure.Kind.REFUSED, ready.title() + ": " + act.line() + " is not safe now")

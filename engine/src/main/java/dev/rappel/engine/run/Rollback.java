@@ -122,7 +122,7 @@ final class Rollback {
             steps(changes);
             List<Failure> failures = runFollowUps(changes);
             if (failures.isEmpty()) {
-                services.awaitMembers();
+                failures.addAll(services.awaitMembers(changes));
             }
             failures.addAll(new RollbackVerification(changes, failures.isEmpty()).all());
             return together(failures);

@@ -83,13 +83,52 @@ final class RollbackGuard implements AutoCloseable {
                 .help(denied.help());
     }
 
-    /** Waits for the members that the rollback has restarted. */
-    void awaitMembers() throws Failure, InterruptedException {
-        for (Map.Entry<StartedChange, List<AffectedMember>> entry : affected.entrySet()) {
-            for (AffectedMember member : entry.getValue()) {
-                var _ = entry.getKey().guards().awaitBack(entry.getKey().place(), member);
+    /**
+     * Waits for the members that the changes or their rollback have interrupted.
+     *
+     * @return a failure for each member that ran before the changes and is now stopped
+     */
+    List<Failure> awaitMembers(List<StartedChange> changes) throws Failure, InterruptedException {
+        List<AffectedMember> required = ranBefore(changes);
+        // A member found during the rollback comes first, because its guard knows the more recent state.
+        List<AffectedMember> members = new ArrayList<>();
+        affected.values().forEach(found -> found.forEach(member -> addOnce(members, member)));
+        required.forEach(member -> addOnce(members, member));
+        List<Failure> failures = new ArrayList<>();
+        for (AffectedMember member : members) {
+            StartedChange last = changes.getLast();
+            if (!last.guards().awaitBack(last.place(), member)
+                    && required.stream().anyMatch(member::isSameMember)) {
+                failures.add(stillDown(member));
             }
         }
+        return failures;
+    }
+
+    /** Returns the interrupted members, except those that an earlier change may have started. */
+    private static List<AffectedMember> ranBefore(List<StartedChange> changes) {
+        List<AffectedMember> members = new ArrayList<>();
+        for (int i = 0; i < changes.size(); i++) {
+            for (AffectedMember member : changes.get(i).interruptedMembers()) {
+                if (changes.subList(0, i).stream().noneMatch(earlier -> earlier.mayHaveStarted(member))) {
+                    members.add(member);
+                }
+            }
+        }
+        return members;
+    }
+
+    private static void addOnce(List<AffectedMember> members, AffectedMember member) {
+        if (members.stream().noneMatch(member::isSameMember)) {
+            members.add(member);
+        }
+    }
+
+    private static Failure stillDown(AffectedMember member) {
+        return Failure.of(Failure.Kind.STUCK, member.service() + " is still down on " + member.host())
+                .why("the rollback steps completed, but none of them started it")
+                .help("start " + member.member().unit() + " on " + member.host()
+                        + "; if it does not start, check its log");
     }
 
     @Override

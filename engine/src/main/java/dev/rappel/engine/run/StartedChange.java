@@ -27,6 +27,7 @@ final class StartedChange {
     private final Undo undo;
     private final Recheck recheck;
     private final List<Act> acts = new ArrayList<>();
+    private volatile List<AffectedMember> interruptedMembers = List.of();
     private volatile Optional<Started> started = Optional.empty();
     private volatile boolean markFailed;
     private volatile boolean lost;
@@ -154,6 +155,31 @@ final class StartedChange {
 
     boolean isGuarded() {
         return guarded && disrupts();
+    }
+
+    /** Records the members that an act of this change is about to take down. */
+    synchronized void interrupts(List<AffectedMember> members) {
+        interruptedMembers = Stream.concat(interruptedMembers.stream(), members.stream())
+                .distinct()
+                .toList();
+    }
+
+    List<AffectedMember> interruptedMembers() {
+        return interruptedMembers;
+    }
+
+    /**
+     * Whether this change may have started a member that was not running before, in which case its rollback may stop it.
+     * A package, for example, starts its service without declaring it.
+     */
+    boolean mayHaveStarted(AffectedMember member) {
+        boolean declared = acts().stream()
+                .flatMap(act -> act.effects(ServiceStart.class))
+                .anyMatch(start -> member.member().isStartedBy(start.target()));
+        boolean ranWhenPlanned = guards().plan().clusters().stream()
+                .anyMatch(cluster -> cluster.service().equals(member.service())
+                        && cluster.hosts().contains(member.host()));
+        return on().equals(member.host()) && (declared || (changesAnything() && !ranWhenPlanned));
     }
 
     /** Records that a member of a guarded service has recovered after this change. */

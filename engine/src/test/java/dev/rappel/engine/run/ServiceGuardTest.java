@@ -227,6 +227,8 @@ final class ServiceGuardTest {
     void a_restart_after_which_the_member_stays_down_fails_the_host() throws Exception {
         trial.hosts.onPut = (host, _) -> trial.hosts.of(host).put("db", "down");
 
+        trial.hosts.onDrop = () -> trial.hosts.of("h2").put("db", "up");
+
         assertThat(trial.kindOf(play("", RESTART))).isEqualTo(Failure.Kind.PUT_BACK);
 
         assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 drop pid");
@@ -313,5 +315,35 @@ final class ServiceGuardTest {
         trial.hosts.of("h2").put("twin", "b");
 
         assertThat(trial.run(play("", RESTART_BOTH)).failure()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restarts", "fails_restart"})
+    void a_host_whose_member_is_still_down_is_not_reported_as_rolled_back(String mode) throws Exception {
+        trial.hosts.onPut = (host, key) -> trial.hosts.of(host).put("db", key.equals("pid") ? "down" : "up");
+
+        Failure failure = trial.run(play("  serial: 1\n", EDIT + RESTART.replace("restarts", mode)))
+                .failure()
+                .orElseThrow();
+
+        assertThat(failure.kind()).isEqualTo(Failure.Kind.STUCK);
+        assertThat(failure.help()).contains("start db on h2");
+        assertThat(trial.hosts.of("h2")).doesNotContainKeys("pid", "conf");
+    }
+
+    @Test
+    void a_rollback_waits_for_the_member_that_it_starts() throws Exception {
+        assertThat(trial.kindOf(play("  serial: 1\n", STOP + FAIL + START))).isEqualTo(Failure.Kind.PUT_BACK);
+        assertThat(guard.calls).containsExactly("h2 ACT", "h2 back");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"starts", "anything"})
+    void a_member_that_was_down_before_the_play_may_be_down_after_the_rollback(String mode) throws Exception {
+        trial.hosts.of("h2").put("db", "down");
+
+        assertThat(trial.kindOf("- hosts: h2\n  tasks:\n" + START.replace("starts", mode) + RESTART + FAIL))
+                .isEqualTo(Failure.Kind.PUT_BACK);
+        assertThat(trial.hosts.of("h2")).containsEntry("db", "down");
     }
 }
