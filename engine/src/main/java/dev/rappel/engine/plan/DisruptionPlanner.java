@@ -9,6 +9,7 @@ import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +34,9 @@ import java.util.stream.Stream;
  * could not survive. Members left stopped are tracked across plays.
  *
  * <p>A command, or a task that cannot be evaluated yet, may start a stopped member without declaring it. The member
- * is then assumed to be running, and the guard makes the final decision during the run.
+ * is then assumed to be running, and the guard makes the final decision during the run. If another interruption is safe
+ * only under that assumption, the plan warns. If a later task then starts the member explicitly, the assumption was
+ * wrong, and that task is blocked.
  */
 final class DisruptionPlanner {
     /** A planned call that interrupts or starts something. */
@@ -59,7 +62,22 @@ final class DisruptionPlanner {
 
     private record Place(String host, int task, int turn) {}
 
-    private record Stop(AffectedMember member, List<Disruption.Target> targets) {}
+    /** A member that a planned act leaves stopped. */
+    private static final class Stop {
+        private final AffectedMember member;
+        private final List<Disruption.Target> targets;
+
+        /** Whether a later task may have started the member without declaring it. */
+        private boolean assumedEnded;
+
+        /** The denial that another interruption would get if that assumption is wrong. */
+        private Optional<GuardVerdict.Denied> denialIfDown = Optional.empty();
+
+        Stop(AffectedMember member, List<Disruption.Target> targets) {
+            this.member = member;
+            this.targets = targets;
+        }
+    }
 
     /** The result of the guard checks for one act. */
     private record Finding(
@@ -67,7 +85,7 @@ final class DisruptionPlanner {
 
     private final Parallel parallel;
     private final Map<String, List<Stop>> stoppedByHost = new HashMap<>();
-    private final Map<AffectedMember.ClusterKey, List<AffectedMember>> stoppedByCluster = new HashMap<>();
+    private final Map<AffectedMember.ClusterKey, List<Stop>> stoppedByCluster = new HashMap<>();
     private final Map<Disruption.Target, Set<String>> startedOn = new HashMap<>();
 
     DisruptionPlanner(Parallel parallel) {
@@ -94,13 +112,17 @@ final class DisruptionPlanner {
         return new PlaySimulation(plan, finder, partitions, calls, access).run(order);
     }
 
+    private List<Stop> stopsOn(String host) {
+        return List.copyOf(stoppedByHost.getOrDefault(host, List.of()));
+    }
+
     private void forgetStops(String host, Predicate<Stop> ended) {
-        for (Stop stop : List.copyOf(stoppedByHost.getOrDefault(host, List.of()))) {
+        for (Stop stop : stopsOn(host)) {
             if (ended.test(stop)) {
                 stoppedByHost.getOrDefault(host, new ArrayList<>()).remove(stop);
                 stoppedByCluster
-                        .getOrDefault(stop.member().cluster(), new ArrayList<>())
-                        .remove(stop.member());
+                        .getOrDefault(stop.member.cluster(), new ArrayList<>())
+                        .remove(stop);
             }
         }
     }
@@ -242,54 +264,92 @@ final class DisruptionPlanner {
                         for (Finding finding : findings.getOrDefault(place, List.of())) {
                             simulate(place, call, finding, serial);
                         }
-                    } else if (turns.get(turn).isUnpredictable()) {
+                    } else if (turns.get(turn) instanceof PlannedOutcome.Later && managesServices(task)) {
                         forgetStops(host, _ -> true);
+                    } else if (turns.get(turn).isUnpredictable()) {
+                        stopsOn(host).forEach(stop -> stop.assumedEnded = true);
                     }
                 }
             }
+        }
+
+        private boolean managesServices(int number) {
+            Task task = play.tasks().get(number);
+            return finder.calls()
+                    .modules()
+                    .module(task.module())
+                    .mayDisrupt(task.arguments().keySet());
         }
 
         private void simulate(Place place, Call call, Finding finding, boolean serial)
                 throws Failure, InterruptedException {
             String on = call.ready().on();
             finding.failure().ifPresent(failure -> block(place, call, failure.getMessage(), failure.help()));
-            finding.act().effects(ServiceStart.class).map(ServiceStart::target).forEach(target -> {
-                forgetStops(
-                        on,
-                        stop -> stop.targets().contains(target)
-                                || stop.member().member().isStartedBy(target));
-                startedOn.computeIfAbsent(target, _ -> new HashSet<>()).add(on);
-            });
-            boolean lasting = MemberFinder.guardedDisruptions(finding.act()).stream()
-                    .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
-            forgetStops(on, stop -> finding.members().stream().anyMatch(stop.member()::isSameMember));
+            finding.act().effects(ServiceStart.class).forEach(start -> simulateStart(place, call, start.target()));
+            forgetStops(on, stop -> finding.members().stream().anyMatch(stop.member::isSameMember));
             for (AffectedMember member : finding.members()) {
                 ClusterSummary summary = clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
                 summary.hosts.add(on);
                 if (finding.leaders().contains(member)) {
                     summary.leader = Optional.of(on);
                 }
-
-                switch (member.member()
-                        .canSpare(access.to(on, member.rights()), situation(member, finding.members(), serial))) {
+                HostAccess host = access.to(on, member.rights());
+                List<Stop> stops = stoppedByCluster.getOrDefault(member.cluster(), List.of());
+                List<Stop> certain =
+                        stops.stream().filter(stop -> !stop.assumedEnded).toList();
+                switch (member.member().canSpare(host, situation(member, finding.members(), certain, serial))) {
                     case GuardVerdict.Allowed allowed -> summary.warnings.addAll(allowed.warnings());
                     case GuardVerdict.Denied denied
                     when denied.remedy().isEmpty() -> block(place, call, denied.why(), denied.help());
                     case GuardVerdict.Denied _ -> {}
                 }
-                if (lasting && !blocked.containsKey(place)) {
-                    stoppedByHost
-                            .computeIfAbsent(on, _ -> new ArrayList<>())
-                            .add(new Stop(member, MemberFinder.guardedTargets(finding.act())));
+                if (certain.size() < stops.size()
+                        && !blocked.containsKey(place)
+                        && member.member().canSpare(host, situation(member, finding.members(), stops, serial))
+                                instanceof GuardVerdict.Denied denied
+                        && denied.remedy().isEmpty()) {
+                    summary.warnings.add(
+                            "the plan assumes that a task after the stop starts each member again; if none does, the"
+                                    + " run fails before the quorum is lost");
+                    stops.stream()
+                            .filter(stop -> stop.assumedEnded && stop.denialIfDown.isEmpty())
+                            .forEach(stop -> stop.denialIfDown = Optional.of(denied));
+                }
+            }
+            boolean lasting = MemberFinder.guardedDisruptions(finding.act()).stream()
+                    .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
+            if (lasting && !blocked.containsKey(place)) {
+                for (AffectedMember member : finding.members()) {
+                    Stop stop = new Stop(member, MemberFinder.guardedTargets(finding.act()));
+                    stoppedByHost.computeIfAbsent(on, _ -> new ArrayList<>()).add(stop);
                     stoppedByCluster
                             .computeIfAbsent(member.cluster(), _ -> new ArrayList<>())
-                            .add(member);
+                            .add(stop);
                 }
             }
         }
 
+        private void simulateStart(Place place, Call call, Disruption.Target target) {
+            String on = call.ready().on();
+            for (Stop stop : stopsOn(on)) {
+                if (stop.member.member().isStartedBy(target)) {
+                    stop.denialIfDown.ifPresent(denied -> block(
+                            place,
+                            call,
+                            "the member stays stopped until this task, and before that " + denied.why(),
+                            "move this task to the play that stops the member; to accept an outage, set"
+                                    + " `allow_outage: true` on that play"));
+                    forgetStops(on, stop::equals);
+                } else if (stop.targets.contains(target)) {
+                    // The member went down with this unit, but only some dependencies also propagate a start.
+                    stop.assumedEnded = true;
+                }
+            }
+            startedOn.computeIfAbsent(target, _ -> new HashSet<>()).add(on);
+        }
+
         private ServiceMember.Situation situation(
-                AffectedMember member, List<AffectedMember> together, boolean serial) {
+                AffectedMember member, List<AffectedMember> together, List<Stop> stops, boolean serial) {
             List<Disruption.Target> started = new ArrayList<>();
             startedOn.forEach((target, hosts) -> {
                 if (member.member().isStartedBy(target)) {
@@ -303,10 +363,8 @@ final class DisruptionPlanner {
                     ServiceMember.Purpose.PLAN,
                     serial,
                     Stream.concat(
-                                    stoppedByCluster.getOrDefault(member.cluster(), List.of()).stream()
-                                            .map(AffectedMember::member),
+                                    stops.stream().map(stop -> stop.member.member()),
                                     member.peersAmong(together).stream())
-                            .distinct()
                             .toList(),
                     started);
         }

@@ -12,7 +12,8 @@ import java.util.Optional;
 /**
  * Runs the tasks of a play on one batch of hosts, in the order of a {@link BatchSchedule}. When a
  * host fails, the others finish their current task, no new task starts, and the failed host is
- * rolled back. Hosts that completed all tasks keep their changes; {@link UnfinishedHostRollback}
+ * rolled back. Hosts that completed all tasks keep their changes, unless they left a cluster member down;
+ * {@link UnfinishedHostRollback}
  * handles the rest.
  */
 final class BatchRun {
@@ -40,6 +41,7 @@ final class BatchRun {
         if (failures.isPresent()) {
             hosts.stream()
                     .filter(schedule::isDone)
+                    .filter(host -> context.changes().begun(host).stream().noneMatch(StartedChange::leavesMemberDown))
                     .forEach(host ->
                             finish(host).forEach(change -> context.reportKept(change, "is needed by other hosts")));
             return rollBack(failures.get().hosts(), failures.get().task());

@@ -189,7 +189,13 @@ final class StartedChange {
 
     /** Whether rolling back this change would interrupt a cluster member a second time. */
     boolean needsSecondInterruption() {
-        return isGuarded() || memberReturned;
+        return (isGuarded() && !leavesMemberDown()) || memberReturned;
+    }
+
+    /** Whether a member that this change interrupted has not come back yet. */
+    boolean leavesMemberDown() {
+        return services.batch().openOn(place.host()).stream()
+                .anyMatch(open -> interruptedMembers.contains(open.member()));
     }
 
     PlayGuards guards() {

@@ -21,6 +21,7 @@ final class ServiceGuardTest {
     private static final String STOP = "  - keep: {key: db, value: down, mode: stops}\n";
     private static final String START = "  - keep: {key: db, value: up, mode: starts}\n";
     private static final String RESTART_BOTH = "  - keep: {key: pid, value: new, mode: restarts storage}\n";
+    private static final String COMMAND = "  - keep: {key: backup, value: x, mode: anything}\n";
     private static final String EDIT = "  - keep: {key: conf, value: new}\n";
 
     private static final String FAIL = "  - keep: {key: last, value: x, mode: fails}\n";
@@ -345,5 +346,50 @@ final class ServiceGuardTest {
         assertThat(trial.kindOf("- hosts: h2\n  tasks:\n" + START.replace("starts", mode) + RESTART + FAIL))
                 .isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(trial.hosts.of("h2")).containsEntry("db", "down");
+    }
+
+    @Test
+    void a_command_does_not_end_a_stop_that_a_later_play_ends() throws Exception {
+        assertThat(trial.kindOf(play("", STOP + COMMAND) + play("", START.replace("up", "back"))))
+                .isEqualTo(Failure.Kind.REFUSED);
+
+        assertThat(blocked()).isNotEmpty().allMatch(blocked -> blocked.help().contains("allow_outage"));
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void a_later_play_may_start_a_member_that_the_cluster_can_spare() throws Exception {
+        String plays = "- hosts: h2\n  tasks:\n" + STOP + COMMAND + "- hosts: h2\n  tasks:\n" + START;
+
+        assertThat(trial.run(plays).failure()).isEmpty();
+        assertThat(plan().clusters().getFirst().warnings()).isEmpty();
+    }
+
+    @Test
+    void a_command_between_a_stop_and_a_start_needs_no_warning() throws Exception {
+        assertThat(trial.run(play("", STOP + COMMAND + START)).failure()).isEmpty();
+        assertThat(plan().clusters().getFirst().warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"anything", "starts storage"})
+    void the_plan_warns_if_it_assumes_that_a_task_starts_the_member(String mode) throws Exception {
+        String tasks = STOP.replace("stops", "stops storage") + START.replace("starts", mode);
+
+        assertThat(trial.run(play("", tasks)).failure()).isEmpty();
+        assertThat(plan().clusters().getFirst().warnings())
+                .singleElement()
+                .asString()
+                .contains("assumes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  strategy: {guard: [{keep: {key: member}}]}\n"})
+    void a_finished_host_whose_member_is_down_is_rolled_back_with_its_batch(String strategy) throws Exception {
+        assertThat(trial.kindOf(play(strategy, STOP + COMMAND))).isEqualTo(Failure.Kind.PUT_BACK);
+
+        assertThat(trial.hosts.done())
+                .containsExactly("h2 put db=down", "h2 put backup=x", "h2 drop backup", "h2 drop db");
+        assertThat(trial.all(Event.HostDone.class)).isEmpty();
     }
 }
