@@ -156,4 +156,47 @@ final class StepByStepIT {
         assertRolledWithLeaderLast();
         expect(0, "plan", playbook, "--detailed-exitcode");
     }
+
+    @Test
+    void a_rollback_neither_starts_a_binary_that_is_too_old_nor_hides_a_stopped_member() throws Exception {
+        Path coldBackup = roll.written("backup.yml", """
+            - {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: stopped}, command: sync]}
+            - {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: started}]}
+            """);
+        assertThat(expect(4, "plan", coldBackup).out()).contains("stays stopped until this task");
+
+        Path reboot = roll.written("reboot.yml", """
+            - hosts: etcd1
+              become: true
+              tasks:
+                - file: {path: /etc/systemd/system/etcd.service.d, state: directory}
+                - copy:
+                    dest: /etc/systemd/system/etcd.service.d/zz-test.conf
+                    content: "[Unit]\\nConditionPathExists=/missing\\n"
+                - reboot:
+            """);
+        LocalCommand.Result down = expect(9, "run", reboot, "-y");
+        assertThat(down.out() + down.err()).contains("start etcd.service on etcd1");
+        assertThat(roll.host("etcd1")
+                        .exec("systemctl daemon-reload && systemctl start etcd.service")
+                        .ok())
+                .isTrue();
+
+        expect(0, "run", TUTORIAL, "-y");
+        Path upgrade = roll.written("upgrade.yml", """
+            - hosts: etcd
+              become: true
+              serial: 1
+              tasks:
+                - etcd.stop:
+                - etcd.binary: {version: "3.7", back: true}
+                - etcd.start:
+                - wait_for: {path: /run/never, timeout: 15}
+                  when: inventory_hostname == 'etcd3'
+            """);
+        expect(0, "run", upgrade, "-y", "-l", "etcd1,etcd2");
+        LocalCommand.Result tooNew = expect(9, "run", upgrade, "-y", "-l", "etcd3");
+        assertThat(tooNew.out() + tooNew.err()).contains("the data is already at version 3.7");
+        roll.assertAllOn(OLD.toString());
+    }
 }
