@@ -13,8 +13,7 @@ import java.util.Optional;
  * Runs the tasks of a play on one batch of hosts, in the order of a {@link BatchSchedule}. When a
  * host fails, the others finish their current task, no new task starts, and the failed host is
  * rolled back. Hosts that completed all tasks keep their changes, unless they left a cluster member down;
- * {@link UnfinishedHostRollback}
- * handles the rest.
+ * {@link UnfinishedHostRollback} handles the rest.
  */
 final class BatchRun {
     private final PlayGuards guards;

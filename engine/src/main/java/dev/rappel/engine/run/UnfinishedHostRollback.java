@@ -9,7 +9,8 @@ import java.util.Optional;
 /**
  * Rolls back a host that is partway through a play when another host of its batch fails, because the unfinished
  * host's service may be stopped. Changes up to the last one that needed a guard are kept, because undoing them would
- * interrupt the host again. If nothing was interrupted and any change is irreversible, all changes are kept, since a
+ * interrupt the host again; a change whose member is still down does not count.
+ * If nothing was interrupted and any change is irreversible, all changes are kept, since a
  * successful run passes through the same state.
  *
  * @param task the number of the task that failed

@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 
 /**
  * Guards a service on {@link MemoryHosts}. The key {@code member} names a host's cluster, {@code
- * db=down} marks the member as down, and {@code leader} as the leader. A cluster spares one member. The key {@code twin} names the cluster of a second member on the host, in the unit {@code twin}. Both members require every other unit.
+ * db=down} marks the member as down, and {@code leader} as the leader. A cluster spares one member. The key
+ * {@code twin} names the cluster of a second member on the host, in the unit {@code twin}. Both members require
+ * every other unit.
  */
 final class MemoryGuard implements ServiceGuard {
     private static final Act TRANSFER = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer");
