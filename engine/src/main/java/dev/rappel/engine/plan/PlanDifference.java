@@ -4,13 +4,16 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -18,6 +21,9 @@ import java.util.stream.IntStream;
  * ActSignature}s of acts that modify a host. Ignores descriptions, messages, checks, script text and host order.
  */
 public final class PlanDifference {
+    /** A comment that Rappel writes into the files it generates. Its wording differs between versions. */
+    private static final Pattern GENERATED_COMMENT = Pattern.compile("(?m)^#.*\\brappel\\b.*\n");
+
     private final boolean legacy;
     private final List<String> lines = new ArrayList<>();
 
@@ -201,12 +207,24 @@ public final class PlanDifference {
         if (legacy) {
             // Packages and commands did not declare their disruptions then; now they are guarded.
             return ActSignature.sameTarget(planned, needed)
-                    && planned.difference().equals(needed.difference())
+                    && withoutGeneratedComments(planned).equals(withoutGeneratedComments(needed))
                     && (planned.disrupts() == needed.disrupts()
                             || (needed.disrupts() && needed.kind() != Act.Kind.INTERRUPT));
         }
         return ActSignature.of(planned).equals(ActSignature.of(needed))
                 && planned.place().equals(needed.place())
                 && planned.disrupts() == needed.disrupts();
+    }
+
+    private static Optional<Act.Difference> withoutGeneratedComments(Act act) {
+        return act.difference()
+                .map(difference -> new Act.Difference(
+                        withoutGeneratedComments(difference.before()), withoutGeneratedComments(difference.after())));
+    }
+
+    private static Value withoutGeneratedComments(Value content) {
+        return content instanceof Value.Text(String text)
+                ? new Value.Text(GENERATED_COMMENT.matcher(text).replaceAll(""))
+                : content;
     }
 }

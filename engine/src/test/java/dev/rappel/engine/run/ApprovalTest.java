@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,6 +204,23 @@ final class ApprovalTest {
                 .singleElement()
                 .asString()
                 .startsWith("h3: ");
+    }
+
+    @Test
+    void a_legacy_plan_ignores_the_wording_of_generated_comments() throws Exception {
+        Function<String, String> writing =
+                text -> roll(COMMAND, "keep: {key: conf, value: \"" + text + "\", mode: shown}");
+        Plan saved = edited(
+                plan(writing.apply("# Written by rappel when etcd changed its version.\\na=1\\n")),
+                json -> json.remove("identities"));
+        assertThat(differences(saved, writing.apply("# Written by rappel.\\na=1\\n")))
+                .isEmpty();
+        assertThat(differences(saved, writing.apply("# Starts etcd itself (rappel).\\na=1\\n")))
+                .isEmpty();
+        assertThat(differences(saved, writing.apply("# Written by rappel.\\na=2\\n")))
+                .hasSize(3);
+        assertThat(differences(saved, writing.apply("# Written by hand.\\na=1\\n")))
+                .hasSize(3);
     }
 
     @Test
