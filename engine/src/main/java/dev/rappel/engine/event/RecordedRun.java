@@ -1,8 +1,8 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.event.Event.HostSummary;
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -14,6 +14,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A run as recorded in its journal; it may still be running or may have been killed.
@@ -123,15 +126,22 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     }
 
     /**
-     * Describes each host whose service has been replaced since this run's plan was made, unless
-     * the run may have done that itself, as a restore does.
+     * Describes each host whose service has been replaced since this run's plan was made, unless the run may have done
+     * that itself during an outage, as a restore does. A command alone does not count, because nothing shows that the
+     * new service is its result; the operator can confirm that by adding {@code allow_outage} to its play.
      */
     public List<String> replacements(Plan now) {
-        boolean irreversible = events.stream()
-                .anyMatch(event -> event instanceof Event.ChangeStarted change
-                        && change.undo() instanceof Undo.Impossible
-                        && change.acts().stream().anyMatch(act -> act.kind().changes()));
-        return irreversible ? List.of() : plan().replacements(now.identities());
+        Set<Integer> outagePlays = Stream.concat(
+                        plan().plays().stream().filter(PlayPlan::involvesOutage),
+                        now.plays().stream().filter(PlayPlan::allowsOutage))
+                .map(PlayPlan::number)
+                .collect(Collectors.toSet());
+        boolean outage = events.stream()
+                .anyMatch(event -> event instanceof Event.ActStarted started
+                        && started.act().kind().changes()
+                        && (started.act().causesOutage()
+                                || outagePlays.contains(started.place().play())));
+        return outage ? List.of() : plan().replacements(now.identities());
     }
 
     /** Whether the run completed its plan. */

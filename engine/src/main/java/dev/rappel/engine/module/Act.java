@@ -99,6 +99,11 @@ public record Act(
         return effects.contains(Approval.FOLLOWS_ROLE);
     }
 
+    /** Whether this act deliberately takes a whole service down. See {@link Disruption.Extent#OUTAGE}. */
+    public boolean causesOutage() {
+        return effects(Disruption.class).anyMatch(disruption -> disruption.extent() == Disruption.Extent.OUTAGE);
+    }
+
     /** Whether this act declares a {@link ServiceStart}. */
     public boolean startsService() {
         return effects(ServiceStart.class).findAny().isPresent();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ActDetails;
 import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
@@ -56,6 +57,9 @@ public final class ActJson {
         if (act.followsRole()) {
             node.put("follows_role", true);
         }
+        if (act.causesOutage()) {
+            node.put("outage", true);
+        }
         node.put("disrupts", act.disrupts());
         node.set("steps", steps(act.steps()));
         return node;
@@ -90,6 +94,10 @@ public final class ActJson {
         }
         if (act.path("follows_role").booleanValue()) {
             effects.add(Approval.FOLLOWS_ROLE);
+        }
+        if (act.path("outage").booleanValue()) {
+            // The target is not saved: no guard is asked about an outage.
+            effects.add(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
         }
         return effects;
     }

@@ -1,7 +1,6 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.Value;
@@ -81,8 +80,7 @@ public final class PlanDifference {
         }
         boolean outage = now.outlooks()
                 .flatMap(outcome -> outcome.changingActs().stream())
-                .flatMap(act -> act.effects(Disruption.class))
-                .anyMatch(d -> d.extent() == Disruption.Extent.OUTAGE);
+                .anyMatch(Act::causesOutage);
         if (outage) {
             // An outage needs positive evidence that it hits the cluster that was approved.
             now.identities().stream()

@@ -56,6 +56,16 @@ public record PlayPlan(
         return lastStart;
     }
 
+    /** Whether the play allows or plans an outage. Replacing a service, as a restore does, requires one. */
+    public boolean involvesOutage() {
+        return allowsOutage
+                || tasks.stream()
+                        .flatMap(task -> task.outlooks().stream())
+                        .flatMap(outlook -> outlook.turns().stream())
+                        .flatMap(outcome -> outcome.changingActs().stream())
+                        .anyMatch(Act::causesOutage);
+    }
+
     private static boolean starts(PlannedOutcome outcome) {
         return outcome instanceof PlannedOutcome.Acts planned
                 && planned.acts().stream().anyMatch(Act::startsService);

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.HostObserver;
@@ -21,7 +22,9 @@ import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -57,9 +60,9 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
 
     private void checkIdentity(Event.TaskPlace place) throws Failure, InterruptedException {
         Plan approved = context.state().plan();
-        // An irreversible change of this run, such as a restore, may have replaced the service.
+
         if (approved.identities().stream().noneMatch(identity -> identity.host().equals(host.name()))
-                || context.changes().anyIrreversible()) {
+                || mayHaveReplacedService(approved)) {
             return;
         }
         IdentityProbe probe = new IdentityProbe(context.inventory(), context.calls(), context.hosts());
@@ -71,6 +74,24 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
                     .why(String.join("; ", replacements))
                     .help("check that the inventory names the right hosts, then plan again");
         }
+    }
+
+    /**
+     * Whether this run may have replaced the service itself: during an outage, as a restore does, or with a command.
+     * Commands of the current roll do not count, because they have run only on other hosts.
+     */
+    private boolean mayHaveReplacedService(Plan approved) {
+        Map<Integer, List<StartedChange>> byPlay = context.changes().all().stream()
+                .collect(Collectors.groupingBy(change -> change.place().play()));
+        return byPlay.entrySet().stream()
+                .anyMatch(entry -> approved.plays().get(entry.getKey()).involvesOutage()
+                        || entry.getValue().stream().anyMatch(this::mayReplaceService));
+    }
+
+    private boolean mayReplaceService(StartedChange change) {
+        boolean command = change.changesAnything() && change.undo() instanceof Undo.Impossible;
+        boolean inThisRoll = plan.rolls() && change.place().play() == plan.number();
+        return (command && !inThisRoll) || change.acts().stream().anyMatch(Act::causesOutage);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.CallResolution;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,10 +143,8 @@ final class StartedChanges {
         entryOf(host).begun.clear();
     }
 
-    /** Whether this run has started a change that cannot be rolled back, on any host. */
-    synchronized boolean anyIrreversible() {
-        return byMachine.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(change -> change.undo() instanceof Undo.Impossible);
+    /** Returns every change that this run has started, on any host. */
+    synchronized List<StartedChange> all() {
+        return byMachine.values().stream().flatMap(List::stream).toList();
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDifference;
 import dev.rappel.engine.plan.PlanJson;
@@ -53,6 +54,14 @@ final class ApprovalTest {
         assertThat(trial.hosts.of("h2")).containsEntry("conf", "new");
         assertThat(trial.hosts.of("h3")).containsEntry("conf", "hot fix");
         return failure;
+    }
+
+    /** Runs the playbook, replaces the cluster, and returns the objections to resuming the run. */
+    private List<String> replacementsAfter(String playbook, String resumedPlaybook) throws Exception {
+        trial.putEverywhere("cluster", "c1");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        trial.putEverywhere("cluster", "c2");
+        return RecordedRun.read(trial.journal).orElseThrow().replacements(plan(resumedPlaybook));
     }
 
     /** Plans without running. */
@@ -157,6 +166,55 @@ final class ApprovalTest {
         trial.putEverywhere("cluster", "c1");
         assertThat(trial.run(play("", "action: {key: cluster, value: c2}") + roll(CONFIG))
                         .failure())
+                .isEmpty();
+    }
+
+    @Test
+    void a_command_on_one_host_of_a_roll_does_not_explain_a_replaced_cluster_on_the_next() throws Exception {
+        trial.putEverywhere("cluster", "c1");
+        trial.hosts.onPut = (_, _) -> trial.hosts.of("h2").put("cluster", "c2");
+        assertThat(trial.run(roll(COMMAND)).failure().orElseThrow().what()).contains("another cluster");
+        assertThat(trial.hosts.done()).containsExactly("h1 put ran=done");
+    }
+
+    @Test
+    void a_compaction_does_not_explain_a_replaced_cluster() throws Exception {
+        trial.putEverywhere("cluster", "c1");
+        trial.hosts.onPut = (host, _) -> trial.hosts.of(host).put("cluster", "c2");
+        Failure failure = trial.run(play("", "keep: {key: history, value: gone, mode: forever}") + roll(COMMAND))
+                .failure()
+                .orElseThrow();
+        assertThat(failure.what()).contains("another cluster");
+    }
+
+    @Test
+    void a_restore_may_replace_the_cluster() throws Exception {
+        trial.putEverywhere("cluster", "c1");
+        assertThat(trial.run(play("", "action: {key: cluster, value: c2, kind: outage}") + roll(CONFIG))
+                        .failure())
+                .isEmpty();
+    }
+
+    @Test
+    void a_run_with_a_command_is_not_resumed_on_a_replaced_cluster() throws Exception {
+        assertThat(replacementsAfter(roll(COMMAND), roll(COMMAND))).hasSize(3);
+    }
+
+    @Test
+    void a_restore_is_resumed_on_the_cluster_that_it_created() throws Exception {
+        assertThat(replacementsAfter(play("", "action: {key: data, kind: outage}"), roll(COMMAND)))
+                .isEmpty();
+    }
+
+    @Test
+    void a_play_that_allows_an_outage_may_have_replaced_the_cluster() throws Exception {
+        assertThat(replacementsAfter(play("  allow_outage: true\n", COMMAND), roll(COMMAND)))
+                .isEmpty();
+    }
+
+    @Test
+    void an_outage_may_be_allowed_afterwards_to_resume_a_rebuild() throws Exception {
+        assertThat(replacementsAfter(play("", COMMAND), play("  allow_outage: true\n", COMMAND)))
                 .isEmpty();
     }
 
