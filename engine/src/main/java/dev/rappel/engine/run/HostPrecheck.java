@@ -3,47 +3,65 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.plan.CallResolution;
-import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.NameBindings;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Verifies that a host still matches the plan before a play first changes it. The host's service must not have been
- * replaced and, in a rolling play, later tasks must not need unapproved acts. Checking up front stops the run before
- * the host is partially changed, and prevents an external edit from being mistaken for the effect of a command.
+ * Verifies that a host still matches the plan before a play first changes it, and again after it was queued behind
+ * other members. The host's service must not have been replaced, and later tasks must not need unapproved acts.
+ * Checking up front stops the run before the host is partially changed, and prevents an external edit from being
+ * mistaken for the effect of a command.
  */
 record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
-    /** Runs the check if this is the first task that may change the host. */
-    void before(Event.TaskPlace place) throws Failure, InterruptedException {
-        if (place.turn() != 0
-                || !mayChange(place.task())
-                || IntStream.range(0, place.task()).anyMatch(this::mayChange)) {
-            return;
+    /**
+     * Runs the check if this is the first task that may change the host, or the host has waited for this task.
+     *
+     * @param queued whether the task was deferred until now
+     */
+    void before(Event.TaskPlace place, boolean queued) throws Failure, InterruptedException {
+        boolean first = place.turn() == 0
+                && mayChange(place.task())
+                && IntStream.range(0, place.task()).noneMatch(this::mayChange);
+        if (first) {
+            checkIdentity(place);
         }
-        checkIdentity(place);
-        if (plan.rolls()) {
-            checkLaterTasks(place);
+        if (first || queued) {
+            checkLaterTasks(place, plan.rolls() || queued);
         }
+    }
+
+    /**
+     * Records a {@link Baseline} before the host waits for its turn at this task, if the run has made unpredictable
+     * changes on it. Only another program renews a baseline: a restart must not hide an edit made in the meantime.
+     */
+    void beforeWait(Event.TaskPlace place) throws InterruptedException {
+        List<StartedChange> done = done();
+        boolean needed = context.baselines()
+                .of(plan.number(), host.name())
+                .map(baseline -> baseline.since(done).stream().anyMatch(PlannedActs::runsProgram))
+                .orElseGet(() -> done.stream().anyMatch(StartedChange::changesAnything));
+        if (needed) {
+            context.baselines()
+                    .put(
+                            plan.number(),
+                            host.name(),
+                            new Baseline(done, lookahead().observe(place, _ -> true)));
+        }
+    }
+
+    private TaskLookahead lookahead() {
+        return new TaskLookahead(context, play, plan, partitions, host);
     }
 
     private boolean mayChange(int task) {
@@ -95,73 +113,51 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
     }
 
     /**
-     * Checks the later tasks that overwrite files or follow an act with unpredictable effects. All other tasks are
-     * compared with the plan when they run.
+     * Checks the later tasks that follow an act with unpredictable effects. All other tasks are compared with the plan
+     * when they run.
+     *
+     * @param waited whether the host has waited for others; if so, planned overwrites are checked too
      */
-    private void checkLaterTasks(Event.TaskPlace place) throws Failure, InterruptedException {
-        List<Act> earlier = new ArrayList<>();
-        Set<String> pending = new HashSet<>();
-        boolean unpredictable = false;
-        for (int number = place.task(); number < play.tasks().size(); number++) {
-            Task task = play.tasks().get(number);
-            List<PlannedOutcome> outcomes = outcomes(number);
-            List<Act> acts = outcomes.stream()
-                    .flatMap(outcome -> outcome.changingActs().stream())
+    private void checkLaterTasks(Event.TaskPlace place, boolean waited) throws Failure, InterruptedException {
+        int firstUnpredictable = IntStream.range(place.task(), play.tasks().size())
+                .filter(task -> !isDelegated(task) && outcomes(task).stream().anyMatch(PlannedOutcome::isUnpredictable))
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
+        IntPredicate selected =
+                task -> task > firstUnpredictable || (waited && task > place.task() && plansOverwrite(task));
+        for (TaskLookahead.Observed call : lookahead().observe(place, selected)) {
+            PlannedActs planned = PlannedActs.of(plan, call.task(), host.name(), call.iteration(), false)
+                    .limitedBy(context.baselines(), call.iteration(), call.ready());
+            // In lockstep, other acts may depend on what the other hosts do before that task.
+            List<Act> unapproved = planned.unapproved(call.acts(), host.name(), done()).stream()
+                    .filter(act ->
+                            plan.rolls() || (PlannedActs.overwrites(act) && !isChangedByDelegate(act, call.task())))
                     .toList();
-            if (task.delegateTo().isEmpty()) {
-                if (number > place.task() && (unpredictable || acts.stream().anyMatch(PlannedActs::overwrites))) {
-                    checkTask(
-                            place,
-                            number,
-                            context.values().bindings(host.name()).withUnknown(pending),
-                            earlier);
-                }
-                earlier.addAll(acts);
-                unpredictable |= outcomes.stream().anyMatch(PlannedOutcome::isUnpredictable);
+            if (!unapproved.isEmpty()) {
+                throw planned.refusal(
+                        call.ready().title(), unapproved, context.state().isChanged());
             }
-            task.register().ifPresent(pending::add);
-            task.module().facts().forEach(fact -> pending.add(fact.name()));
-            pending.addAll(RegisteredResultBuilder.setBy(task));
         }
     }
 
-    private void checkTask(Event.TaskPlace place, int number, NameBindings names, List<Act> before)
-            throws Failure, InterruptedException {
-        List<PlannedOutcome> outcomes = outcomes(number);
-        List<CallResolver.Iteration> iterations =
-                context.calls().iterations(play, play.tasks().get(number), host, names);
-        List<Act> earlier = new ArrayList<>(before);
-        for (int iteration = 0; iteration < Math.min(iterations.size(), outcomes.size()); iteration++) {
-            PlannedOutcome outcome = outcomes.get(iteration);
-            if ((outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Acts)
-                    && iterations.get(iteration).prepare(names) instanceof CallResolution.Ready<?, ?> ready
-                    && ready.mayChangeHost()
-                    && ready.finished().isEmpty()) {
-                PlannedActs planned = PlannedActs.of(plan, number, host.name(), iteration, false);
-                List<Act> unapproved = planned.unapproved(
-                        context.stop().interruptibly(() -> needed(place, ready, earlier)), host.name(), done());
-                if (!unapproved.isEmpty()) {
-                    throw planned.refusal(
-                            ready.title(), unapproved, context.state().isChanged());
-                }
-            }
-            earlier.addAll(outcome.changingActs());
-        }
+    private boolean plansOverwrite(int task) {
+        return outcomes(task).stream()
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .anyMatch(PlannedActs::overwrites);
     }
 
-    private <A extends Record, S> List<Act> needed(
-            Event.TaskPlace place, CallResolution.Ready<A, S> ready, List<Act> earlier) throws InterruptedException {
-        Module<A, S> module = ready.module();
-        try {
-            S state = HostObserver.at(
-                    () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.rights()),
-                    module.observe(ready.call()));
-            return module.diff(module.predict(state, ready.call(), earlier), ready.call())
-                            instanceof Change.Some<S> some
-                    ? some.acts()
-                    : List.of();
-        } catch (Failure notObservableYet) {
-            return List.of(); // The task reports the error itself if it persists.
-        }
+    private boolean isDelegated(int task) {
+        return play.tasks().get(task).delegateTo().isPresent();
+    }
+
+    /** Whether a delegated task before this one changes the act's subject, which the lookahead does not predict. */
+    private boolean isChangedByDelegate(Act act, int task) {
+        return IntStream.range(0, task)
+                .filter(this::isDelegated)
+                .mapToObj(plan.tasks()::get)
+                .flatMap(delegated -> delegated.outlooks().stream())
+                .flatMap(outlook -> outlook.turns().stream())
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .anyMatch(other -> other.place().equals(act.place()));
     }
 }

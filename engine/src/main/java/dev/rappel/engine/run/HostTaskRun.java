@@ -53,6 +53,9 @@ final class HostTaskRun {
 
     private int nextIteration;
 
+    /** Whether the current iteration was deferred. */
+    private boolean queued;
+
     HostTaskRun(PlayGuards guards, BatchInterruptions interruptions, Task task, int number, String host) {
         this.guards = guards;
         this.interruptions = interruptions;
@@ -85,6 +88,7 @@ final class HostTaskRun {
         for (; !pendingIterations.isEmpty(); pendingIterations.remove(), nextIteration++) {
             context.stop().check();
             HostResult result = turn(nextIteration, pendingIterations.element());
+            queued = result instanceof HostResult.Deferred;
             if (!(result instanceof HostResult.Succeeded)) {
                 return result;
             }
@@ -99,6 +103,10 @@ final class HostTaskRun {
             Value fact = facts.get(name);
             return fact == null ? before.find(name) : new NameBindings.Known(fact);
         };
+    }
+
+    private HostPrecheck precheck() {
+        return new HostPrecheck(context, play, plan, partitions, host);
     }
 
     private TaskEvaluation evaluation() {
@@ -120,7 +128,7 @@ final class HostTaskRun {
         context.emit(new Event.TaskStarted(context.now(), place));
         context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
         try {
-            new HostPrecheck(context, play, plan, partitions, host).before(place);
+            precheck().before(place, queued);
         } catch (Failure drifted) {
             return failed(place, drifted, watch);
         }
@@ -193,6 +201,7 @@ final class HostTaskRun {
                 case AttemptResult.Deferred _ -> {
                     context.emit(new Event.Progress(
                             context.now(), place, "queued: the members of a cluster are interrupted one at a time"));
+                    precheck().beforeWait(place);
                     return new HostResult.Deferred();
                 }
                 case AttemptResult.Failed(Failure failure, boolean retry) -> {
@@ -217,7 +226,12 @@ final class HostTaskRun {
     private <A extends Record, S> AttemptResult attempt(Event.TaskPlace place, CallResolution.Ready<A, S> ready)
             throws InterruptedException {
         PlannedActs plannedActs = PlannedActs.of(
-                plan, number, host.name(), place.turn(), task.delegateTo().isPresent());
+                        plan,
+                        number,
+                        host.name(),
+                        place.turn(),
+                        task.delegateTo().isPresent())
+                .limitedBy(context.baselines(), place.turn(), ready);
         try (HostAliases.Hold _ = context.machines().take(ready.on())) {
             return new ModuleCallRun<>(
                             context,

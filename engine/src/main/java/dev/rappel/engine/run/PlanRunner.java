@@ -63,7 +63,8 @@ public final class PlanRunner {
                 new DisruptionMutex(),
                 new DelegatedTaskLocks(),
                 machines,
-                new StartedChanges(machines));
+                new StartedChanges(machines),
+                new Baselines());
     }
 
     /**

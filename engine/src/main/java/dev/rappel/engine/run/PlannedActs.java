@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.ActSignature;
+import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RoleApproval;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  *   <li>a role has moved to this host (see {@link RoleApproval});
  *   <li>the plan has an act on the same subject, and this run has influenced its content; or
  *   <li>this run has done something unpredictable on this host, such as a command. Even then, files
- *       are overwritten only as {@link #mayOverwrite} allows.
+ *       are overwritten only as {@link #mayOverwrite} allows, and a {@link Baseline} limits what it explains.
  * </ul>
  */
 final class PlannedActs {
@@ -40,13 +41,21 @@ final class PlannedActs {
     private final String host;
     private final List<PlannedOutcome> outcomes;
     private final boolean shared;
+    private final Optional<Baseline> baseline;
 
-    private PlannedActs(PlayPlan play, TaskPlan task, String host, List<PlannedOutcome> outcomes, boolean shared) {
+    private PlannedActs(
+            PlayPlan play,
+            TaskPlan task,
+            String host,
+            List<PlannedOutcome> outcomes,
+            boolean shared,
+            Optional<Baseline> baseline) {
         this.play = play;
         this.task = task;
         this.host = host;
         this.outcomes = outcomes;
         this.shared = shared;
+        this.baseline = baseline;
     }
 
     static PlannedActs of(PlayPlan play, int number, String host, int iteration, boolean delegated) {
@@ -64,7 +73,18 @@ final class PlannedActs {
             task.outlooks().forEach(outlook -> outcomes.addAll(turn(outlook.turns(), iteration)));
         }
         return new PlannedActs(
-                play, task, host, outcomes, delegated && task.outlooks().size() > 1);
+                play, task, host, outcomes, delegated && task.outlooks().size() > 1, Optional.empty());
+    }
+
+    /** Returns a copy that uses the host's baseline, if that has observed this call. */
+    PlannedActs limitedBy(Baselines baselines, int iteration, CallResolution.Ready<?, ?> ready) {
+        return new PlannedActs(
+                play,
+                task,
+                host,
+                outcomes,
+                shared,
+                baselines.of(play.number(), host).filter(found -> found.hasObserved(task.number(), iteration, ready)));
     }
 
     /**
@@ -105,7 +125,7 @@ final class PlannedActs {
                     || isPlannedAsCheck(act)
                     || isVariantOfPlanned(act, done)
                     || followsFromKnownLater(act, done)
-                    || followsFromUnpredictable(act, done);
+                    || (followsFromUnpredictable(act, done) && !isNewSinceBaseline(act, done));
             if (!approved) {
                 unapproved.add(act);
             }
@@ -183,6 +203,19 @@ final class PlannedActs {
         return !unpredictable.isEmpty() && (!overwrites(act) || mayOverwrite(act, unpredictable));
     }
 
+    /** Whether the act became necessary after the host's baseline, and nothing that the run did since explains it. */
+    private boolean isNewSinceBaseline(Act act, List<StartedChange> done) {
+        if (baseline.isEmpty() || baseline.get().contains(act)) {
+            return false;
+        }
+        List<StartedChange> since = baseline.get().since(done);
+        boolean followsUnforeseen = since.stream()
+                .flatMap(change -> change.acts().stream())
+                .filter(earlier -> !baseline.get().contains(earlier))
+                .anyMatch(earlier -> !overwrites(act) || earlier.place().equals(act.place()));
+        return !followsUnforeseen && !followsFromUnpredictable(act, since);
+    }
+
     /**
      * Whether a file that differs from the plan may be overwritten because an unpredictable change in this run
      * explains the difference. Commands and package scripts qualify, but starts, stops and reboots do not. If the
@@ -197,7 +230,7 @@ final class PlannedActs {
             return true;
         }
         return unpredictable.stream()
-                .filter(change -> change.acts().stream().noneMatch(PlannedActs::controlsService))
+                .filter(PlannedActs::runsProgram)
                 .anyMatch(program -> planned.isEmpty() || isInThisPlay(program));
     }
 
@@ -205,6 +238,11 @@ final class PlannedActs {
     static boolean overwrites(Act act) {
         return act.kind() == Act.Kind.CHANGE
                 && (act.difference().isPresent() || act.steps().stream().anyMatch(Step.Put.class::isInstance));
+    }
+
+    /** Whether the change may have written any file, as a command or a package script may. */
+    static boolean runsProgram(StartedChange change) {
+        return change.changesAnything() && change.acts().stream().noneMatch(PlannedActs::controlsService);
     }
 
     private static boolean controlsService(Act act) {

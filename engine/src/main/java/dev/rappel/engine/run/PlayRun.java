@@ -53,6 +53,9 @@ final class PlayRun {
 
     List<HostFailure> run() throws InterruptedException {
         context.emit(new Event.PlayStarted(context.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
+        if (plan.rolls()) {
+            recordBaselines();
+        }
         List<PartitionResult> results =
                 new Parallel(play.strategy().parallel()).each(partitions.names(), this::runPartition);
         List<HostFailure> wrong =
@@ -61,6 +64,17 @@ final class PlayRun {
             throw new InterruptedException();
         }
         return wrong.isEmpty() ? ended(play.hosts()) : wrong;
+    }
+
+    private void recordBaselines() throws InterruptedException {
+        List<String> changed = play.hosts().stream()
+                .filter(host -> !context.changes().done(host).isEmpty())
+                .toList();
+        var _ = context.parallel().each(changed, host -> {
+            new HostPrecheck(context, play, plan, partitions, context.host(host))
+                    .beforeWait(new Event.TaskPlace(plan.number(), 0, 0, host, plan.title()));
+            return host;
+        });
     }
 
     private PartitionResult runPartition(String partition) {

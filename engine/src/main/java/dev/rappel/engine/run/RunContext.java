@@ -29,7 +29,8 @@ record RunContext(
         DisruptionMutex disruptionLocks,
         DelegatedTaskLocks targetLocks,
         HostAliases machines,
-        StartedChanges changes) {
+        StartedChanges changes,
+        Baselines baselines) {
 
     TimeSource time() {
         return settings.time();

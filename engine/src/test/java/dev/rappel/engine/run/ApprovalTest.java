@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ApprovalTest {
     private static final String CONFIG = "keep: {key: conf, value: new, mode: shown}";
     private static final String COMMAND = "action: {key: ran}";
+    private static final String STOP = "keep: {key: db, value: down, mode: stops}";
+    private static final String START = "keep: {key: db, value: up, mode: starts}";
 
     @TempDir
     Path directory;
@@ -54,6 +56,12 @@ final class ApprovalTest {
         assertThat(trial.hosts.of("h2")).containsEntry("conf", "new");
         assertThat(trial.hosts.of("h3")).containsEntry("conf", "hot fix");
         return failure;
+    }
+
+    /** Makes the hosts members of one cluster, so that they are interrupted one at a time. */
+    private void guardMembers() {
+        trial.modules = trial.modules.guardedBy(List.of(new MemoryGuard(trial.hosts)));
+        trial.putEverywhere("member", "a");
     }
 
     /** Runs the playbook, replaces the cluster, and returns the objections to resuming the run. */
@@ -120,6 +128,77 @@ final class ApprovalTest {
         trial.putEverywhere("conf", "old");
         hotFixAt("h1", "conf");
         assertHotFixIsKept(play("", COMMAND) + roll(CONFIG));
+    }
+
+    @Test
+    void an_edit_is_kept_while_a_member_is_queued() throws Exception {
+        guardMembers();
+        trial.putEverywhere("conf", "old");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(play("", STOP, COMMAND, CONFIG, START));
+        assertThat(trial.hosts.done()).noneMatch(line -> line.startsWith("h3 "));
+    }
+
+    @Test
+    void a_command_before_the_queue_does_not_approve_overwriting_an_edit() throws Exception {
+        guardMembers();
+        trial.putEverywhere("conf", "old");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(play("", COMMAND, STOP, "action: {key: again}", CONFIG, START));
+        assertThat(trial.hosts.done()).doesNotContain("h3 put db=down");
+    }
+
+    @Test
+    void a_command_before_the_queue_may_rewrite_a_managed_file() throws Exception {
+        guardMembers();
+        trial.putEverywhere("conf", "old");
+        assertThat(trial.run(play("", "action: {key: conf, value: default}", STOP, CONFIG, START))
+                        .failure())
+                .isEmpty();
+        assertThat(trial.hosts.of("h3")).containsEntry("conf", "new");
+    }
+
+    @Test
+    void a_command_does_not_approve_overwriting_an_edit_made_during_an_earlier_play() throws Exception {
+        trial.putEverywhere("conf", "old");
+        hotFixAt("h1", "restarted");
+        assertThat(trial.run(roll(RESTART) + play("", COMMAND, CONFIG)).failure())
+                .isPresent();
+        assertThat(trial.hosts.of("h3")).containsEntry("conf", "hot fix").doesNotContainKey("ran");
+    }
+
+    @Test
+    void a_command_of_an_earlier_play_does_not_approve_overwriting_an_unchanged_file() throws Exception {
+        trial.putEverywhere("conf", "old");
+        trial.hosts.of("h3").put("conf", "new");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(play("", COMMAND) + roll(CONFIG));
+    }
+
+    @Test
+    void a_restart_in_an_earlier_play_does_not_approve_an_unplanned_act() throws Exception {
+        trial.putEverywhere("conf", "old");
+        trial.hosts.of("h3").put("conf", "new");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(play("", RESTART) + roll("keep: {key: other, value: new}", "keep: {key: conf, value: new}"));
+    }
+
+    @Test
+    void a_command_of_an_earlier_play_may_rewrite_an_unchanged_file() throws Exception {
+        trial.putEverywhere("conf", "new");
+        assertThat(trial.run(play("", "action: {key: conf, value: default}") + roll(RESTART, CONFIG))
+                        .failure())
+                .isEmpty();
+        assertThat(trial.hosts.of("h3")).containsEntry("conf", "new");
+    }
+
+    @Test
+    void a_command_may_rewrite_a_file_after_the_host_was_observed_again() throws Exception {
+        trial.putEverywhere("conf", "new");
+        assertThat(trial.run(play("", COMMAND) + roll("action: {key: conf, value: default}", CONFIG))
+                        .failure())
+                .isEmpty();
+        assertThat(trial.hosts.of("h3")).containsEntry("conf", "new");
     }
 
     @Test
