@@ -98,16 +98,28 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         return new ObservationMethod.Direct<>(host -> {
             ClusterState cluster = ClusterQuery.at(host, connections(call));
             Optional<MemberReport.Answered> own = cluster.on(host.name());
+            // The first host reports for the whole play.
+            boolean first = host.partitionHosts().getFirst().name().equals(host.name());
+            boolean voter = own.filter(a -> !a.status().learner()).isPresent();
+            if (voter && !first) {
+                return State.DONE;
+            }
             try {
-                List<String> warnings = List.of();
-                // The first host reports for the whole play.
-                if (host.partitionHosts().getFirst().name().equals(host.name())) {
-                    MembersToRemove leaving = leaving(host, call, cluster);
+                MemberLocator locator = new MemberLocator(
+                        host,
+                        cluster,
+                        discovery,
+                        connections(call),
+                        name -> call.on(name).address());
+                MembersToRemove leaving =
+                        locator.resolve(RemovalArguments.names(call.args().leaving()));
+                if (first) {
                     UnreachableHostsCheck.check(host.unreachableHosts(), leaving);
-                    warnings = warnings(leaving);
                 }
-                boolean voter = own.filter(a -> !a.status().learner()).isPresent();
-                return new State(voter ? List.of() : left(host, call, cluster, own), Optional.empty(), warnings);
+                return new State(
+                        voter ? List.of() : left(host, call, leaving, own),
+                        Optional.empty(),
+                        first ? warnings(leaving) : List.of());
             } catch (Failure refused) {
                 if (refused.kind() == Failure.Kind.UNREACHABLE) {
                     throw refused;
@@ -132,18 +144,13 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         return warnings;
     }
 
-    private static MembersToRemove leaving(HostAccess host, ModuleCall<JoinArguments> call, ClusterState cluster)
-            throws Failure, InterruptedException {
-        return MembersToRemove.find(
-                RemovalArguments.names(call.args().leaving()),
-                cluster,
-                LearnerHosts.find(host, cluster, name -> call.on(name).address()));
-    }
-
     private List<Act> left(
-            HostAccess host, ModuleCall<JoinArguments> call, ClusterState cluster, Optional<MemberReport.Answered> own)
+            HostAccess host,
+            ModuleCall<JoinArguments> call,
+            MembersToRemove leaving,
+            Optional<MemberReport.Answered> own)
             throws Failure, InterruptedException {
-        MembersToRemove leaving = leaving(host, call, cluster);
+        ClusterState cluster = leaving.cluster();
         if (own.isEmpty()) {
             return new JoinPlanner(host, call, discovery, cluster, leaving).acts();
         }

@@ -52,10 +52,10 @@ record JoinPlanner(
      * @throws Failure of kind REFUSED if the host cannot join
      */
     List<Act> acts() throws Failure, InterruptedException {
-        DiscoveredMember newHost = discover(host);
-        if (leaving.concern(host.name(), newHost)) {
+        if (leaving.concern(host.name())) {
             return List.of();
         }
+        DiscoveredMember newHost = discover(host);
         MemberReport.Answered template = JoinVersions.template(cluster)
                 .orElseThrow(() -> refused("no healthy member has a configuration to copy", "start the members first"));
         HostAccess source = host.partitionHosts().stream()
@@ -85,6 +85,9 @@ record JoinPlanner(
         Optional<ListedMember> existingLearner = remainingMembers().stream()
                 .filter(m -> m.peerUrls().equals(peerUrls))
                 .findFirst();
+        leaving.checkNewName(name);
+        // The host keeps its configured name until the join replaces its configuration.
+        leaving.checkNewName(newHost.option("name").orElse(name));
         checkMembers(name, existingLearner);
         addresses.checkResolves(remainingMembers());
         boolean cancel = JoinVersions.mustCancelDowngrade(
@@ -181,7 +184,9 @@ record JoinPlanner(
             } else if (!itself && other.name().equals(name)) {
                 throw refused(
                         "another member is already named " + name,
-                        "rename the host, or remove that member: -e etcd_remove=" + name);
+                        leaving.listed().contains(other)
+                                ? "rename the host: a serving member is removed only after the new one has joined"
+                                : "rename the host, or remove that member: -e etcd_remove=" + name);
             }
         }
     }

@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,7 +33,7 @@ final class LearnerHosts {
             }
             for (HostAccess candidate : host.partitionHosts()) {
                 if (cluster.on(candidate.name()).isEmpty()
-                        && isAt(member, candidate, addresses.apply(candidate.name()))) {
+                        && isAt(member.peerUrls(), candidate, addresses.apply(candidate.name()))) {
                     hosts.putIfAbsent(member.id(), candidate.name());
                 }
             }
@@ -40,9 +41,14 @@ final class LearnerHosts {
         return hosts;
     }
 
-    private static boolean isAt(ListedMember learner, HostAccess host, Optional<String> given)
+    /**
+     * Whether one of the URLs points to the host.
+     *
+     * @param given the host's {@code etcd_address}
+     */
+    static boolean isAt(List<String> peerUrls, HostAccess host, Optional<String> given)
             throws Failure, InterruptedException {
-        for (String url : learner.peerUrls()) {
+        for (String url : peerUrls) {
             if (url.startsWith("http") && !Endpoint.isLocalUrl(url)) {
                 String address = Endpoint.Url.parse(url).host();
                 if (given.equals(Optional.of(address))

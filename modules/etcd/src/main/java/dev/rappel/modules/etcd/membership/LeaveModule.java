@@ -103,11 +103,14 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
 
     private State inspect(HostAccess host, ModuleCall<RemovalArguments> call) throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections(call));
-        MembersToRemove leaving = MembersToRemove.find(
-                call.args().names(),
-                cluster,
-                LearnerHosts.find(host, cluster, name -> call.on(name).address()));
-        if (cluster.on(host.name()).isPresent() && leaving.on(host.name()).isEmpty()) {
+        MembersToRemove leaving = new MemberLocator(
+                        host,
+                        cluster,
+                        discovery,
+                        connections(call),
+                        name -> call.on(name).address())
+                .resolve(call.args().names());
+        if (!leaving.concern(host.name())) {
             return State.OTHER;
         }
         String unit = call.args().access().unit();
@@ -120,7 +123,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                 .map(MinorVersion::of)
                 .filter(m -> member.isUnit())
                 .map(member::config);
-        if (config.isEmpty() || !leaving.concern(host.name(), member)) {
+        if (config.isEmpty()) {
             return State.OTHER;
         }
         if (member.process().isPresent()

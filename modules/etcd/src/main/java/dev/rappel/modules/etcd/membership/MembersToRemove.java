@@ -2,14 +2,15 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The members that the operator asked to remove, resolved against the current cluster.
@@ -17,13 +18,19 @@ import java.util.stream.Collectors;
  * @param names the names as given
  * @param listed the named members that are still in the member list
  * @param learnerHosts the hosts of learners that are not serving, by member ID
+ * @param stoppedHosts the hosts on which a named member is stopped, as found by {@link MemberLocator}
  */
 record MembersToRemove(
-        List<String> names, List<ListedMember> listed, ClusterState cluster, Map<Long, String> learnerHosts) {
+        List<String> names,
+        List<ListedMember> listed,
+        ClusterState cluster,
+        Map<Long, String> learnerHosts,
+        Set<String> stoppedHosts) {
     MembersToRemove {
         names = List.copyOf(names);
         listed = List.copyOf(listed);
         learnerHosts = Map.copyOf(learnerHosts);
+        stoppedHosts = Set.copyOf(stoppedHosts);
     }
 
     /**
@@ -63,7 +70,11 @@ record MembersToRemove(
                     .why("not serving: " + names(silent))
                     .help("use the name from the member list: -e etcd_remove=" + name(silent.getFirst()));
         }
-        return new MembersToRemove(names, found, cluster, learnerHosts);
+        return new MembersToRemove(names, found, cluster, learnerHosts, Set.of());
+    }
+
+    MembersToRemove withStoppedHosts(Set<String> hosts) {
+        return new MembersToRemove(names, listed, cluster, learnerHosts, hosts);
     }
 
     /** Whether a member is down or has lost its leader; a merely slow member does not count. */
@@ -85,20 +96,31 @@ record MembersToRemove(
 
     /** Whether the host's member is to be removed, or has been removed already. */
     boolean concern(String host) {
-        return on(host).isPresent() || (cluster.on(host).isEmpty() && names.contains(host));
+        return on(host).isPresent()
+                || stoppedHosts.contains(host)
+                || (cluster.on(host).isEmpty() && names.contains(host));
     }
 
     /**
-     * Like {@link #concern(String)}, but also matches a host whose name differs from its member's.
-     *
-     * @param discovered the member discovered on the host, whose configuration keeps its name after
-     *     removal
+     * Refuses a name for a new member if later tasks would resolve it as a member to remove. The name of a serving
+     * member is not checked here: it stays in use until the join has finished.
      */
-    boolean concern(String host, DiscoveredMember discovered) {
-        return concern(host)
-                || (cluster.on(host).isEmpty()
-                        && discovered.isUnit()
-                        && discovered.option("name").filter(names::contains).isPresent());
+    void checkNewName(String name) throws Failure {
+        Optional<ListedMember> owner =
+                listed.stream().filter(m -> m.name().equals(name)).findFirst();
+        if (!names.contains(name)
+                || owner.filter(m -> !isUnavailable(m, cluster)).isPresent()) {
+            return;
+        }
+        String corrected = names.stream()
+                .flatMap(given ->
+                        given.equals(name) ? owner.map(m -> MemberStatus.hex(m.id())).stream() : Stream.of(given))
+                .collect(Collectors.joining(","));
+        throw Failure.of(Failure.Kind.REFUSED, "the new member's name, %s, is also in etcd_remove".formatted(name))
+                .help((owner.isPresent()
+                                ? "specify the lost member by its ID"
+                                : "no member has that name any more, so omit it")
+                        + ": -e etcd_remove=" + corrected);
     }
 
     /** Returns the number of hosts in the play that will run a member afterwards. */

@@ -1,0 +1,111 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Locates members that do not respond. A configured name does not identify a host, because a replacement may reuse
+ * the name of the member that it replaces, so peer URLs are compared too.
+ *
+ * @param host the host that the task runs on
+ * @param addresses returns the {@code etcd_address} of a host
+ */
+record MemberLocator(
+        HostAccess host,
+        ClusterState cluster,
+        MemberDiscovery discovery,
+        MemberAccessByHost connections,
+        Function<String, Optional<String>> addresses) {
+
+    /** Resolves the names of the members to remove, and finds the hosts of those that are stopped. */
+    MembersToRemove resolve(List<String> names) throws Failure, InterruptedException {
+        MembersToRemove leaving = MembersToRemove.find(names, cluster, LearnerHosts.find(host, cluster, addresses));
+        if (names.isEmpty()) {
+            return leaving;
+        }
+        Set<String> silent = cluster.silent().stream()
+                .filter(report -> report.reason() != MemberReason.HOST_UNREACHABLE)
+                .map(MemberReport::host)
+                .collect(Collectors.toSet());
+        Set<String> stoppedHosts = new HashSet<>();
+        for (HostAccess candidate : host.partitionHosts()) {
+            if (silent.contains(candidate.name())
+                    && !leaving.concern(candidate.name())
+                    && ranLeavingMember(candidate, leaving)) {
+                stoppedHosts.add(candidate.name());
+            }
+        }
+        return leaving.withStoppedHosts(stoppedHosts);
+    }
+
+    private boolean ranLeavingMember(HostAccess candidate, MembersToRemove leaving)
+            throws Failure, InterruptedException {
+        DiscoveredMember discovered = discover(candidate);
+        Optional<String> name = discovered.option("name").filter(leaving.names()::contains);
+        if (!discovered.isUnit() || name.isEmpty()) {
+            return false;
+        }
+        Optional<ListedMember> listed = leaving.listed().stream()
+                .filter(m -> m.name().equals(name.get()))
+                .findFirst();
+        if (listed.isPresent()) {
+            return cluster.byId(listed.get().id()).isEmpty()
+                    && isAt(listed.get().peerUrls(), candidate, discovered);
+        }
+        if (leaving.learnerHosts().containsValue(candidate.name())) {
+            return false; // it is joining
+        }
+        // The member has been removed. initial-cluster may be out of date, so data takes precedence.
+        if (discovered.data().stream().anyMatch(directory -> directory.dbBytes() > 0)) {
+            return true;
+        }
+        List<String> urls = initialPeerUrls(name.get()::equals);
+        return urls.isEmpty() || isAt(urls, candidate, discovered);
+    }
+
+    private boolean isAt(List<String> peerUrls, HostAccess candidate, DiscoveredMember discovered)
+            throws Failure, InterruptedException {
+        return discovered.option("initial-advertise-peer-urls").stream()
+                        .flatMap(urls -> Stream.of(urls.split(",", -1)))
+                        .anyMatch(peerUrls::contains)
+                || LearnerHosts.isAt(peerUrls, candidate, addresses.apply(candidate.name()));
+    }
+
+    /**
+     * Returns the peer URLs of the matching names in the {@code initial-cluster} option of the healthy voters, which
+     * still names members that have been removed.
+     */
+    private List<String> initialPeerUrls(Predicate<String> name) throws Failure, InterruptedException {
+        List<String> urls = new ArrayList<>();
+        for (HostAccess voter : cluster.voters(host.partitionHosts())) {
+            for (String entry :
+                    discover(voter).option("initial-cluster").orElse("").split(",", -1)) {
+                String[] parts = entry.strip().split("=", 2);
+                if (parts.length == 2 && name.test(parts[0])) {
+                    urls.add(parts[1]);
+                }
+            }
+        }
+        return urls;
+    }
+
+    private DiscoveredMember discover(HostAccess at) throws Failure, InterruptedException {
+        return discovery.on(at, connections.of(at).unit());
+    }
+}

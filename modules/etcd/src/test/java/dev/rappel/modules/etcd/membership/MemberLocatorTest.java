@@ -1,0 +1,59 @@
+package dev.rappel.modules.etcd.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class MemberLocatorTest {
+    private static final String NAMED = "--name m3";
+
+    @Test
+    void a_replacement_with_the_lost_members_name_is_not_its_host() throws Exception {
+        for (int listed : List.of(3, 2)) {
+            MembersToRemove leaving = resolve(
+                    new FakeCluster(3, listed, 2).withStopped(3, NAMED, "").withStopped(4, NAMED, ""), "m3");
+            assertThat(leaving.concern("h3")).isTrue();
+            assertThat(leaving.concern("h4")).isFalse();
+            assertThat(leaving.stayingHosts()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void a_host_behind_nat_is_matched_by_the_url_that_it_advertises() throws Exception {
+        FakeCluster cluster = new FakeCluster(3, 3, 2)
+                .withStopped(9, NAMED + " --initial-advertise-peer-urls " + FakeCluster.url(3), "");
+        assertThat(resolve(cluster, "m3").stayingHosts()).isEqualTo(2);
+    }
+
+    @Test
+    void a_removed_member_is_matched_by_its_data_or_else_by_its_name() throws Exception {
+        assertThat(resolve(new FakeCluster(3, 2, 2).withStopped(9, NAMED, "data - 0 20480 - /data"), "m3")
+                        .concern("h9"))
+                .isTrue();
+        assertThat(resolve(new FakeCluster(0, 2, 2).withStopped(9, NAMED, ""), "m3")
+                        .concern("h9"))
+                .isTrue();
+    }
+
+    @Test
+    void a_new_member_may_not_have_a_name_that_is_to_be_removed() throws Exception {
+        FakeCluster lost = new FakeCluster(5, 5, 3);
+        assertThatThrownBy(() -> resolve(lost, "m4", "m5").checkNewName("m4"))
+                .isInstanceOfSatisfying(
+                        Failure.class, no -> assertThat(no.help()).endsWith("-e etcd_remove=4,m5"));
+        resolve(lost, "4", "m5").checkNewName("m4");
+
+        FakeCluster removed = new FakeCluster(3, 2, 2);
+        assertThatThrownBy(() -> resolve(removed, "m3").checkNewName("m3"))
+                .isInstanceOfSatisfying(
+                        Failure.class, no -> assertThat(no.help()).endsWith("-e etcd_remove="));
+        resolve(removed).checkNewName("m3");
+    }
+
+    private static MembersToRemove resolve(FakeCluster cluster, String... names) throws Exception {
+        return cluster.locator().resolve(List.of(names));
+    }
+}
