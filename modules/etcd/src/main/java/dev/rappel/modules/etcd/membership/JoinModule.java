@@ -113,8 +113,9 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                         name -> call.on(name).address());
                 MembersToRemove leaving =
                         locator.resolve(RemovalArguments.names(call.args().leaving()));
-                if (first) {
-                    UnreachableHostsCheck.check(host.unreachableHosts(), leaving);
+                if (first && !host.unreachableHosts().isEmpty()) {
+                    UnreachableHostsCheck.check(
+                            host.unreachableHosts(), call.excludedHosts().get(), leaving, locator);
                 }
                 return new State(
                         voter ? List.of() : left(host, call, leaving, own),

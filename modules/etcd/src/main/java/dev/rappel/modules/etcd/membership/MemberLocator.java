@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +34,7 @@ record MemberLocator(
         MemberDiscovery discovery,
         MemberAccessByHost connections,
         Function<String, Optional<String>> addresses) {
+    private static final Pattern MEMBER_ID = Pattern.compile("[0-9a-f]{12,16}");
 
     /** Resolves the names of the members to remove, and finds the hosts of those that are stopped. */
     MembersToRemove resolve(List<String> names) throws Failure, InterruptedException {
@@ -85,6 +88,24 @@ record MemberLocator(
                         .flatMap(urls -> Stream.of(urls.split(",", -1)))
                         .anyMatch(peerUrls::contains)
                 || LearnerHosts.isAt(peerUrls, candidate, addresses.apply(candidate.name()));
+    }
+
+    /** Returns the former peer URLs of the named members that have already been removed, as far as they are known. */
+    List<String> removedPeerUrls(MembersToRemove leaving) throws Failure, InterruptedException {
+        List<String> removed = leaving.names().stream()
+                .filter(name -> cluster.listed().stream()
+                        .noneMatch(m -> m.name().equals(name)
+                                || MemberStatus.hex(m.id()).equals(name)))
+                .toList();
+        if (removed.isEmpty()) {
+            return List.of();
+        }
+        // initial-cluster has no IDs, so an ID may stand for any entry that has left the member list.
+        boolean byId = removed.stream().anyMatch(MEMBER_ID.asMatchPredicate());
+        return initialPeerUrls(name -> byId || removed.contains(name)).stream()
+                .filter(url ->
+                        cluster.listed().stream().noneMatch(m -> m.peerUrls().contains(url)))
+                .toList();
     }
 
     /**

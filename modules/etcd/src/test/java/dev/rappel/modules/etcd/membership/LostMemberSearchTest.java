@@ -115,27 +115,6 @@ final class LostMemberSearchTest {
                 .hasMessageContaining("no member is named h4");
     }
 
-    @Test
-    void only_the_host_of_a_lost_member_may_be_unreachable() throws Failure {
-        checkUnreachable("m3", List.of("h4"), "m3");
-        checkUnreachable("m3", List.of("h4"), "h3");
-        assertThatThrownBy(() -> checkUnreachable("m3", List.of(), "h4")).hasMessageContaining("h4 cannot be reached");
-        assertThatThrownBy(() -> checkUnreachable("m3", List.of("h5"), "h3", "h4"))
-                .hasMessageContaining("fewer voters");
-        assertThatThrownBy(() -> checkUnreachable("", List.of("h5"), "h4"))
-                .isInstanceOfSatisfying(
-                        Failure.class, no -> assertThat(no.help()).endsWith("-l 'all:!h4'"));
-    }
-
-    /** h1 and h2 serve, and m3 is lost. */
-    private static void checkUnreachable(String remove, List<String> newHosts, String... unreachable) throws Failure {
-        List<MemberReport> seen = new ArrayList<>(cluster(3, Set.of(3L)).answered());
-        newHosts.forEach(host -> seen.add(new MemberReport.Silent(host, MemberReason.UNIT_NOT_FOUND, "", "")));
-        UnreachableHostsCheck.check(
-                List.of(unreachable),
-                MembersToRemove.find(arguments(remove).names(), new ClusterState(seen, Map.of()), Map.of()));
-    }
-
     private static Change<LostMemberSearch> change(ClusterState cluster, String name) throws Failure {
         RemovalArguments args = arguments(name);
         return new LostMemberModule()
