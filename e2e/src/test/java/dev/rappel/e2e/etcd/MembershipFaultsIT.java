@@ -10,6 +10,7 @@ import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,6 +62,47 @@ final class MembershipFaultsIT {
         } finally {
             HostFaults.undo(site.host("etcd2"), NO_SSH);
             HostFaults.undo(site.host("etcd4"), NO_SSH);
+        }
+    }
+
+    @Test
+    void a_prepared_host_with_the_lost_members_name_replaces_it() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).withLearner());
+        roll.lead("etcd1");
+        // The inventory names differ from the member names, and the lost host stays in the inventory.
+        Path inventory = roll.inventory();
+        Files.writeString(inventory, Files.readString(inventory).replaceAll("etcd([1-4]):\n", "host$1:\n"));
+        TestRoll renamed = new TestRoll(roll.cluster(), site, roll.directory(), inventory);
+        String id = memberId("etcd2");
+        exec("etcd4", "systemctl stop etcd");
+        exec("etcd1", "/usr/local/bin/etcdctl member remove " + memberId("etcd4"));
+        exec("etcd2", "systemctl stop etcd");
+        HostFaults.inject(site.host("etcd2"), NO_SSH);
+        try {
+            exec("etcd4", """
+                hostname etcd2
+                find /var/lib/etcd -mindepth 1 -delete
+                mkdir /var/lib/etcd/lost+found
+                chown root:root /var/lib/etcd
+                sed -i s/etcd4/etcd2/g /etc/systemd/system/etcd.service
+                systemctl daemon-reload
+                """);
+            assertThat(run(renamed, REFUSED, "-e", "etcd_remove=etcd2"))
+                    .contains("is also in etcd_remove", "-e etcd_remove=" + id)
+                    .doesNotContain("fewer voters");
+            assertThat(members("etcd1")).hasSize(3);
+
+            renamed.killAt(LEARNER_ADDED, PLAYBOOK, "-e", "etcd_remove=" + id);
+            LocalCommand.Result resumed = renamed.resume();
+            assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+            assertThat(members("etcd4")).hasSize(3).allMatch(member -> member.endsWith("false"));
+            assertThat(memberId("etcd2")).isNotEqualTo(id);
+            assertThat(exec("etcd4", "stat -c %U /var/lib/etcd /var/lib/etcd/lost+found")
+                            .lines())
+                    .containsExactly("etcd", "root");
+        } finally {
+            exec("etcd4", "hostname etcd4");
+            HostFaults.undo(site.host("etcd2"), NO_SSH);
         }
     }
 
@@ -163,6 +205,14 @@ final class MembershipFaultsIT {
 
     private static List<String> members(String host) throws Exception {
         return exec(host, "/usr/local/bin/etcdctl member list").lines().toList();
+    }
+
+    private static String memberId(String name) throws Exception {
+        return members("etcd1").stream()
+                .filter(member -> member.contains(", " + name + ","))
+                .map(member -> member.substring(0, member.indexOf(',')))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String exec(String host, String script) throws Exception {

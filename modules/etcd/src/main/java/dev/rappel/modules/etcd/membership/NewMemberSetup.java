@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,11 +31,12 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Replicates a healthy member's setup on a new host: user, directories, configuration, certificates
- * and binaries. Skips whatever already exists.
+ * and binaries. Skips whatever already exists and is accessible to the member's user.
  */
 final class NewMemberSetup {
     private static final long MAX_FILE_SIZE = 16 << 20;
@@ -99,7 +101,7 @@ final class NewMemberSetup {
      * Returns the remaining acts.
      *
      * @param written the configuration with the new member's own values
-     * @throws Failure of kind REFUSED if certificates are missing
+     * @throws Failure of kind REFUSED if certificates are missing, or the member's user cannot access an existing path
      */
     List<Act> acts(NewMemberConfig written) throws Failure, InterruptedException {
         addConfiguration(written);
@@ -233,6 +235,7 @@ final class NewMemberSetup {
         files.values().forEach(f -> like.add(f.like()));
         binaryFiles.values().forEach(f -> like.add(f.like()));
         like.addAll(references.logs());
+        like.addAll(references.identity());
         MemberFileOwnership sourceOwnership = MemberFileOwnership.of(source, member, like);
         List<String> paths = new ArrayList<>(directories.keySet());
         paths.addAll(paths());
@@ -242,20 +245,26 @@ final class NewMemberSetup {
         member.programs().values().forEach(p -> paths.add(p.path()));
         JoiningHostState hostState = JoiningHostState.of(host, member.property("User"), paths);
         checkCertificates(hostState);
+        DeniedPaths denied = checkAccess(sourceOwnership, hostState);
         List<Act> acts = new ArrayList<>();
         sourceOwnership
                 .user()
                 .filter(_ -> !hostState.user())
                 .map(NewMemberSetup::user)
                 .ifPresent(acts::add);
+        directories.forEach((path, sourcePath) -> {
+            if (denied.emptyDirectories().contains(path)) {
+                acts.add(setPermissions(path, sourceOwnership.ofDirectory(sourcePath)));
+            }
+        });
         directories(sourceOwnership, hostState).ifPresent(acts::add);
         files.forEach((path, file) -> {
-            if (!hostState.has(path, file.content().sha256())) {
+            if (!hostState.has(path, file.content().sha256()) || denied.contains(path)) {
                 acts.add(file(path, file, sourceOwnership.of(file.like())));
             }
         });
         binaryFiles.forEach((path, file) -> {
-            if (!hostState.has(path, file.sha256())) {
+            if (!hostState.has(path, file.sha256()) || denied.contains(path)) {
                 acts.add(Act.quiet(
                                 Act.Kind.CREATE,
                                 path,
@@ -294,7 +303,7 @@ final class NewMemberSetup {
         });
         // Sorted, because a saved plan is compared with the acts of the run.
         new TreeMap<>(member.programs()).forEach((_, program) -> {
-            if (!hostState.has(program.path(), program.sha256())) {
+            if (!hostState.has(program.path(), program.sha256()) || denied.contains(program.path())) {
                 acts.add(copyBinary(program));
             }
         });
@@ -315,6 +324,84 @@ final class NewMemberSetup {
                                     new LinkedHashSet<>(mapping.addresses().values()))
                             + ", and pass their directory: -e etcd_certificates=DIR");
         }
+    }
+
+    /**
+     * Finds the existing paths that the member's user cannot access.
+     *
+     * @throws Failure of kind REFUSED unless each is an empty directory or a file that the join can install again
+     */
+    private DeniedPaths checkAccess(MemberFileOwnership sourceOwnership, JoiningHostState hostState)
+            throws Failure, InterruptedException {
+        if (sourceOwnership.user().isEmpty()) {
+            return DeniedPaths.NONE;
+        }
+        String user = sourceOwnership.user().get().getFirst();
+        String group = sourceOwnership.user().get().get(1);
+        Collection<DeniedPaths.Requirement> requirements = requirements();
+        DeniedPaths denied = DeniedPaths.find(host, source, user, group, requirements);
+        Set<String> installable = paths();
+        member.programs().values().forEach(program -> installable.add(program.path()));
+        List<DeniedPaths.Requirement> blocked = requirements.stream()
+                .filter(r -> denied.others().contains(r.path()) && !installable.contains(r.path()))
+                .toList();
+        if (blocked.isEmpty()) {
+            return denied;
+        }
+        throw Failure.of(
+                        Failure.Kind.REFUSED,
+                        "the user %s cannot access %s, so the new member would not start"
+                                .formatted(
+                                        user,
+                                        blocked.stream()
+                                                .map(DeniedPaths.Requirement::path)
+                                                .collect(Collectors.joining(", "))))
+                .help("%sset the mode and owner as on %s: %s"
+                        .formatted(
+                                hostState.user() ? "" : "create that user, then ",
+                                source.name(),
+                                blocked.stream()
+                                        .map(r -> r.path() + " "
+                                                + (directories.containsKey(r.path())
+                                                                ? sourceOwnership.ofDirectory(r.like())
+                                                                : sourceOwnership.of(r.like()))
+                                                        .describe())
+                                        .collect(Collectors.joining("; "))));
+    }
+
+    /** Returns the access that the new member needs, sorted by path. */
+    private Collection<DeniedPaths.Requirement> requirements() {
+        List<DeniedPaths.Requirement> all = new ArrayList<>();
+        directories.forEach((path, like) -> all.add(new DeniedPaths.Requirement(path, "x", like)));
+        files.forEach((path, file) -> all.add(new DeniedPaths.Requirement(path, "r", file.like())));
+        binaryFiles.forEach((path, file) -> all.add(new DeniedPaths.Requirement(path, "r", file.like())));
+        references.identity().forEach(like -> all.add(new DeniedPaths.Requirement(mapping.path(like), "r", like)));
+        references.logs().forEach(log -> all.add(new DeniedPaths.Requirement(log, "w", log)));
+        member.programs().values().forEach(p -> all.add(new DeniedPaths.Requirement(p.path(), "x", p.path())));
+        Stream.of(references.dataDir(), references.path("wal-dir"))
+                .flatMap(Optional::stream)
+                .forEach(like -> all.add(new DeniedPaths.Requirement(mapping.path(like), "rwx", like)));
+        // etcd builds the WAL in a sibling directory and renames that (server/storage/wal/wal.go, Create).
+        references
+                .path("wal-dir")
+                .map(wal -> wal.replaceFirst("/[^/]+/*$", ""))
+                .filter(parent -> !parent.isEmpty())
+                .ifPresent(parent -> all.add(new DeniedPaths.Requirement(parent, "rwx", parent)));
+        Map<String, DeniedPaths.Requirement> lastByPath = new TreeMap<>();
+        all.forEach(requirement -> lastByPath.put(requirement.path(), requirement));
+        return lastByPath.values();
+    }
+
+    private Act setPermissions(String directory, MemberFileOwnership.Permissions permissions) {
+        return Act.quiet(
+                Act.Kind.CHANGE,
+                directory,
+                "empty directory; permissions as on " + source.name() + ": " + permissions.describe(),
+                ScriptFactory.step(
+                        ScriptFactory.text(NewMemberSetup.class, "permissions.sh"),
+                        permissions.mode(),
+                        permissions.owner(),
+                        directory));
     }
 
     private static Act user(List<String> user) {
