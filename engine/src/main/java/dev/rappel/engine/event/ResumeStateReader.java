@@ -2,8 +2,10 @@ package dev.rappel.engine.event;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.FinishedChange;
+import dev.rappel.engine.plan.ModuleUse;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.ResumeState;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,8 +78,20 @@ final class ResumeStateReader {
 
     private void finish(Event.TaskPlace place, Optional<String> arguments, Value.MapValue done) {
         List<Act> acts = Objects.requireNonNull(ended.remove(place));
+        List<String> modules = plan.plays().get(place.play()).tasks().stream()
+                .map(TaskPlan::module)
+                .toList();
         finished.add(new FinishedChange(
-                place.host(), place.play(), place.task(), place.turn(), place.title(), arguments, acts, done, false));
+                place.host(),
+                place.play(),
+                place.task(),
+                place.turn(),
+                place.title(),
+                ModuleUse.of(modules, place.task()),
+                arguments,
+                acts,
+                done,
+                false));
     }
 
     private void record(Event.TaskPlace place, Value.MapValue result) {

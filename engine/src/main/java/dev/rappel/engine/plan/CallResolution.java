@@ -64,6 +64,12 @@ public sealed interface CallResolution {
                                     earlier, changesAnything(finished.get().acts()))) {
                 return Optional.empty();
             }
+            // Without a digest of the arguments, the subjects are the only evidence that this is the same call.
+            if (finished.get().arguments().isEmpty()
+                    && module.diff(observer.observe(call), call) instanceof Change.Some<S> some
+                    && finished.get().isUnrelatedTo(some.acts())) {
+                return Optional.empty();
+            }
             ModuleCall<A> done = call.done(finished.get().done());
             S state = observer.observe(done);
             boolean nothingLeft = switch (module.diff(state, done)) {

@@ -227,8 +227,7 @@ public final class CallResolver {
     }
 
     private CallResolution resuming(CallResolution.Ready<?, ?> ready, Task task, String host, int iteration) {
-        Optional<FinishedChange> finished = resumed.finished(
-                        task, host, iteration, secrets.mask(ready.title()), ready.arguments())
+        Optional<FinishedChange> finished = resumed.finished(task, host, iteration, secrets.mask(ready.title()), ready)
                 .filter(_ -> !ready.module().repeatsOnResume())
                 // Journals hold no secrets, so later tasks would get a mask instead of the
                 // result.

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * A change that the run being resumed completed and did not roll back.
  *
- * @param title the task's name on that host
+ * @param title the task's name on that host; the first journal format has the name from the plan, possibly unrendered
  * @param arguments the digest of the task's arguments; empty if the journal predates it
  * @param acts the acts that modified the host, without their steps
  * @param done what the acts returned, for {@link ModuleCall#done}
@@ -21,6 +21,7 @@ public record FinishedChange(
         int task,
         int turn,
         String title,
+        ModuleUse moduleUse,
         Optional<String> arguments,
         List<Act> acts,
         Value.MapValue done,
@@ -32,7 +33,7 @@ public record FinishedChange(
     /** Returns this change, marked as reversed if a later act on its host undoes it. */
     public FinishedChange followedBy(Act later) {
         return acts.stream().anyMatch(act -> reverses(later, act))
-                ? new FinishedChange(host, play, task, turn, title, arguments, acts, done, true)
+                ? new FinishedChange(host, play, task, turn, title, moduleUse, arguments, acts, done, true)
                 : this;
     }
 
@@ -54,11 +55,25 @@ public record FinishedChange(
      * @param program whether the change ran a program, such as a migration, that may not be safe to repeat
      */
     boolean isOutdatedBy(List<Act> earlier, boolean program) {
-        return (!program || acts.stream().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT))
+        return (!program || interrupts())
                 && earlier.stream()
                         .anyMatch(act -> act.kind().changes()
                                 && act.kind() != Act.Kind.INTERRUPT
                                 && !act.steps().isEmpty());
+    }
+
+    /** Whether this change interrupted a service or the host. */
+    public boolean interrupts() {
+        return acts.stream().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT);
+    }
+
+    /** Whether these acts modify only subjects that this change did not touch. */
+    boolean isUnrelatedTo(List<Act> needed) {
+        List<String> subjects = needed.stream()
+                .filter(act -> act.kind().changes())
+                .map(Act::subject)
+                .toList();
+        return !subjects.isEmpty() && acts.stream().map(Act::subject).noneMatch(subjects::contains);
     }
 
     /** Whether these acts appear necessary only because a later task of the resumed run reversed this change. */

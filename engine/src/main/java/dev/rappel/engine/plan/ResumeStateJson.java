@@ -24,6 +24,10 @@ final class ResumeStateJson {
                     .put("task", change.task())
                     .put("turn", change.turn());
             one.set("title", values.text(change.title()));
+            one.putObject("module")
+                    .put("name", change.moduleUse().module())
+                    .put("index", change.moduleUse().index())
+                    .put("count", change.moduleUse().count());
             change.arguments().ifPresent(digest -> one.put("arguments", digest));
             ArrayNode list = one.putArray("acts");
             change.acts().forEach(act -> list.add(acts.write(act)));
@@ -53,6 +57,10 @@ final class ResumeStateJson {
                     one.path("task").asInt(),
                     one.path("turn").asInt(),
                     one.path("title").asText(),
+                    new ModuleUse(
+                            one.at("/module/name").asText(),
+                            one.at("/module/index").asInt(),
+                            one.at("/module/count").asInt()),
                     Optional.ofNullable(one.path("arguments").textValue()),
                     acts,
                     fields(one.path("done")),

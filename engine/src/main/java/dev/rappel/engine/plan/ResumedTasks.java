@@ -10,7 +10,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -18,7 +17,8 @@ import java.util.stream.Collectors;
  * since that run.
  */
 final class ResumedTasks {
-    private record Position(int play, int task, boolean uniqueName) {}
+    /** @param name the task's name, unrendered if it depends on the host */
+    private record Position(int play, int task, String name, boolean uniqueName, ModuleUse moduleUse) {}
 
     private final IdentityHashMap<Task, Position> positions = new IdentityHashMap<>();
     private final ResumeState state;
@@ -35,9 +35,18 @@ final class ResumedTasks {
             List<String> names = tasks.stream()
                     .map(task -> CallResolver.title(task, _ -> new NameBindings.Unknown()))
                     .toList();
+            List<String> modules =
+                    tasks.stream().map(task -> task.module().name()).toList();
             for (int task = 0; task < tasks.size(); task++) {
+                String name = names.get(task);
                 positions.put(
-                        tasks.get(task), new Position(play, task, Collections.frequency(names, names.get(task)) == 1));
+                        tasks.get(task),
+                        new Position(
+                                play,
+                                task,
+                                name,
+                                Collections.frequency(names, name) == 1,
+                                ModuleUse.of(modules, task)));
             }
         }
     }
@@ -46,23 +55,38 @@ final class ResumedTasks {
         return state;
     }
 
-    /**
-     * Returns the change that this iteration completed with the same arguments. A task that has
-     * moved within its play is matched by name.
-     */
-    Optional<FinishedChange> finished(Task task, String host, int iteration, String title, Supplier<String> arguments) {
+    /** Returns the change that this iteration completed with the same arguments. */
+    Optional<FinishedChange> finished(
+            Task task, String host, int iteration, String title, CallResolution.Ready<?, ?> call) {
         Position position = positions.get(task);
         if (position == null) {
             return Optional.empty();
         }
         return finishedByHost.getOrDefault(host, List.of()).reversed().stream()
-                .filter(change -> change.play() == position.play() && change.turn() == iteration)
-                .filter(change -> change.task() == position.task()
-                        || (position.uniqueName() && change.title().equals(title)))
+                .filter(change -> change.turn() == iteration && isSameTask(change, position, title))
                 .filter(change -> change.arguments()
-                        .map(digest -> digest.equals(arguments.get()))
-                        .orElseGet(() -> change.title().equals(title)))
+                        .map(digest -> digest.equals(call.arguments().get()))
+                        // Only its name distinguishes one arbitrary command from another.
+                        .orElseGet(() -> hasName(change, position, title)
+                                || change.interrupts()
+                                || !call.changesAnything(change.acts())))
                 .findFirst();
+    }
+
+    /**
+     * Whether the change was made by this task, which may have been moved within its play or renamed. Without a digest
+     * of the arguments to confirm it, an equal index is not sufficient.
+     */
+    private static boolean isSameTask(FinishedChange change, Position position, String title) {
+        return change.play() == position.play()
+                && ((position.uniqueName() && hasName(change, position, title))
+                        || (change.arguments().isPresent()
+                                ? change.task() == position.task()
+                                : change.moduleUse().equals(position.moduleUse())));
+    }
+
+    private static boolean hasName(FinishedChange change, Position position, String title) {
+        return change.title().equals(title) || change.title().equals(position.name());
     }
 
     /** Returns the recorded result of the nearest task with the same module in the same play. */

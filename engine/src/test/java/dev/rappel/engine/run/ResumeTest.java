@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A resumed run does not repeat a finished act. */
 final class ResumeTest {
@@ -51,6 +53,11 @@ final class ResumeTest {
                 .takeWhile(line -> !line.contains("\"event\":\"" + event + "\""))
                 .count();
         Files.write(trial.journal, lines.subList(0, end + 1));
+    }
+
+    /** Removes what released versions did not journal. */
+    private void dropReceipts() throws IOException {
+        Files.writeString(trial.journal, Files.readString(trial.journal).replace("\"arguments\":", "\"ignored\":"));
     }
 
     private int times(String act) {
@@ -131,7 +138,7 @@ final class ResumeTest {
     @Test
     void a_journal_without_receipts_is_resumed_from_its_results() throws Exception {
         assertThat(trial.run(roll(COMMAND, FAILS_ON_H2)).failure()).isPresent();
-        Files.writeString(trial.journal, Files.readString(trial.journal).replace("\"arguments\":", "\"ignored\":"));
+        dropReceipts();
         resume(roll(COMMAND));
         assertThat(times("h1 put ran=done")).isEqualTo(1);
         assertThat(times("h3 put ran=done")).isEqualTo(1);
@@ -160,5 +167,47 @@ final class ResumeTest {
 
         assertThat(trial.hosts.of("h1")).containsEntry("trusted", "first");
         assertThat(trial.hosts.of("h3")).containsEntry("trusted", "first");
+    }
+
+    @Test
+    void without_receipts_a_renamed_and_moved_restart_is_recognized() throws Exception {
+        assertThat(trial.run(roll("name: Old, " + RESTART)).failure()).isEmpty();
+        killedAfter("host_done");
+        dropReceipts();
+
+        resume(roll("keep: {key: conf}", "name: New, " + RESTART));
+
+        assertThat(times("h1 put restarted=done")).isEqualTo(1);
+        assertThat(times("h2 put restarted=done")).isEqualTo(2);
+    }
+
+    @Test
+    void without_receipts_a_templated_name_is_recognized() throws Exception {
+        String playbook = roll("name: 'Migrate {{inventory_hostname}}', action: {key: ran}");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        killedAfter("host_done");
+        dropReceipts();
+        // The first journal format has only the plan's titles.
+        Files.writeString(
+                trial.journal, Files.readString(trial.journal).replace("Migrate h1", "Migrate {{inventory_hostname}}"));
+
+        resume(playbook);
+
+        assertThat(times("h1 put ran=done")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        name: Old, action: {key: ran}                | name: New, action: {key: other}
+        name: Old, action: {key: ran, kind: restart} | name: New, action: {key: other, kind: outage}
+        action: {key: ran}                           | action: {key: other};action: {key: ran}
+        """)
+    void without_receipts_a_different_task_in_the_same_position_is_run(String before, String after) throws Exception {
+        assertThat(trial.run(roll(before)).failure()).isEmpty();
+        dropReceipts();
+
+        resume(roll(after.split(";", -1)));
+
+        assertThat(times("h1 put other=done")).isEqualTo(1);
     }
 }
