@@ -25,6 +25,10 @@ final class ResumeStateReader {
     private final Plan plan;
     private final List<FinishedChange> finished;
     private final List<ResumeState.TaskResult> results;
+    private final List<ResumeState.Batch> batches;
+
+    /** The index of each host's current batch. */
+    private final Map<String, Integer> batchByHost = new HashMap<>();
 
     /** The completed modifying acts of each unfinished change. */
     private final Map<Event.TaskPlace, List<Act>> ended = new HashMap<>();
@@ -33,16 +37,21 @@ final class ResumeStateReader {
         this.plan = plan;
         this.finished = new ArrayList<>(plan.resumed().finished());
         this.results = new ArrayList<>(plan.resumed().results());
+        this.batches = new ArrayList<>(plan.resumed().batches());
     }
 
     static ResumeState read(Plan plan, List<Event> events) {
         ResumeStateReader reader = new ResumeStateReader(plan);
         events.forEach(reader::apply);
-        return new ResumeState(reader.finished, reader.results);
+        return new ResumeState(reader.finished, reader.results, reader.batches);
     }
 
     private void apply(Event event) {
         switch (event) {
+            case Event.BatchStarted batch -> {
+                batch.hosts().forEach(host -> batchByHost.put(host, batches.size()));
+                batches.add(new ResumeState.Batch(batch.play(), batch.hosts()));
+            }
             case Event.ActStarted started
             when started.act().kind().changes() && !started.remedy() -> start(started.place(), started.act());
             case Event.ActEnded end
@@ -86,6 +95,7 @@ final class ResumeStateReader {
                 place.play(),
                 place.task(),
                 place.turn(),
+                batchByHost.getOrDefault(place.host(), FinishedChange.UNKNOWN_BATCH),
                 place.title(),
                 ModuleUse.of(modules, place.task()),
                 arguments,

@@ -97,7 +97,7 @@ public final class CallResolver {
                         .filter(spec -> module(spec).choosesPhase())
                         .isPresent())
                 .toList();
-        this.resumed = new ResumedTasks(plays, new ResumeState(resumed.finished(), phases));
+        this.resumed = new ResumedTasks(plays, new ResumeState(resumed.finished(), phases, resumed.batches()));
     }
 
     /** Returns the state of the run being resumed. */
@@ -162,6 +162,28 @@ public final class CallResolver {
                 .findFirst();
     }
 
+    /**
+     * Selects the host that runs a {@code run_once} task for a batch. A resumed run may form different batches: hosts
+     * for which the task has not run yet take precedence, followed by the host that ran it.
+     */
+    public Host runOnceHost(Play play, Task task, List<Host> batch, LearnedValues values) {
+        Host first = IncludeConditionEvaluator.runOnceHost(play, task, batch, values);
+        List<String> executors = resumed.runOnceExecutors(play, task, first.name());
+        if (executors.isEmpty()) {
+            return first;
+        }
+        List<Host> pending = batch.stream()
+                .filter(host ->
+                        resumed.runOnceExecutors(play, task, host.name()).isEmpty())
+                .toList();
+        return pending.isEmpty()
+                ? batch.stream()
+                        .filter(host -> executors.contains(host.name()))
+                        .findFirst()
+                        .orElse(first)
+                : IncludeConditionEvaluator.runOnceHost(play, task, pending, values);
+    }
+
     /** One iteration of a task on a host. */
     @FunctionalInterface
     public interface Iteration {
@@ -220,6 +242,32 @@ public final class CallResolver {
         if (blocker.isPresent()) {
             return blocker.get();
         }
+        CallResolution own = resolveResuming(play, task, host, iteration, learned, names);
+        if (isFinished(own)) {
+            return own;
+        }
+        // A run_once task may have run on another host. Its arguments and effects are those of that host.
+        return resumed.runOnceExecutors(play, task, host.name()).stream()
+                .flatMap(name -> play.names().host(name).stream())
+                .map(executor -> resolveResuming(
+                        play,
+                        task,
+                        executor,
+                        iteration,
+                        learned,
+                        play.names().bindings(executor, task.vars(), learned, secrets::add)))
+                .filter(CallResolver::isFinished)
+                .findFirst()
+                .orElse(own);
+    }
+
+    private static boolean isFinished(CallResolution resolution) {
+        return resolution instanceof CallResolution.Ready<?, ?> ready
+                && ready.finished().isPresent();
+    }
+
+    private CallResolution resolveResuming(
+            Play play, Task task, Host host, int iteration, NameBindings learned, NameBindings names) {
         CallResolution resolution = resolve(task.module(), play, task, host, learned, names);
         return resolution instanceof CallResolution.Ready<?, ?> ready
                 ? resuming(ready, task, host.name(), iteration)

@@ -9,6 +9,7 @@ import java.util.Optional;
 /**
  * A change that the run being resumed completed and did not roll back.
  *
+ * @param batch the index in {@link ResumeState#batches} of the batch that made the change
  * @param title the task's name on that host; the first journal format has the name from the plan, possibly unrendered
  * @param arguments the digest of the task's arguments; empty if the journal predates it
  * @param acts the acts that modified the host, without their steps
@@ -20,12 +21,15 @@ public record FinishedChange(
         int play,
         int task,
         int turn,
+        int batch,
         String title,
         ModuleUse moduleUse,
         Optional<String> arguments,
         List<Act> acts,
         Value.MapValue done,
         boolean reversed) {
+    public static final int UNKNOWN_BATCH = -1;
+
     public FinishedChange {
         acts = List.copyOf(acts);
     }
@@ -33,7 +37,7 @@ public record FinishedChange(
     /** Returns this change, marked as reversed if a later act on its host undoes it. */
     public FinishedChange followedBy(Act later) {
         return acts.stream().anyMatch(act -> reverses(later, act))
-                ? new FinishedChange(host, play, task, turn, title, moduleUse, arguments, acts, done, true)
+                ? new FinishedChange(host, play, task, turn, batch, title, moduleUse, arguments, acts, done, true)
                 : this;
     }
 

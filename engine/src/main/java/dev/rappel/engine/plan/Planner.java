@@ -163,8 +163,7 @@ public final class Planner {
         hosts(hosts).forEach(host -> IncludeConditionEvaluator.enter(play, number, host, values));
         List<List<String>> groups = groups(play, task, hosts, partitions);
         List<String> executors = groups.stream()
-                .map(g -> IncludeConditionEvaluator.runOnceHost(play, task, hosts(g), values)
-                        .name())
+                .map(g -> calls.runOnceHost(play, task, hosts(g), values).name())
                 .toList();
         boolean afterChanges = changes;
         List<HostIterations> hostTurns =

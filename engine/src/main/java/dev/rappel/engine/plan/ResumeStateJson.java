@@ -22,7 +22,8 @@ final class ResumeStateJson {
                     .put("host", change.host())
                     .put("play", change.play())
                     .put("task", change.task())
-                    .put("turn", change.turn());
+                    .put("turn", change.turn())
+                    .put("batch", change.batch());
             one.set("title", values.text(change.title()));
             one.putObject("module")
                     .put("name", change.moduleUse().module())
@@ -43,6 +44,11 @@ final class ResumeStateJson {
                     .put("module", result.module())
                     .set("result", values.write(result.result()));
         }
+        ArrayNode batches = node.putArray("batches");
+        for (ResumeState.Batch batch : state.batches()) {
+            ArrayNode hosts = batches.addObject().put("play", batch.play()).putArray("hosts");
+            batch.hosts().forEach(hosts::add);
+        }
         return node;
     }
 
@@ -56,6 +62,7 @@ final class ResumeStateJson {
                     one.path("play").asInt(),
                     one.path("task").asInt(),
                     one.path("turn").asInt(),
+                    one.path("batch").asInt(FinishedChange.UNKNOWN_BATCH),
                     one.path("title").asText(),
                     new ModuleUse(
                             one.at("/module/name").asText(),
@@ -75,7 +82,13 @@ final class ResumeStateJson {
                     one.path("module").asText(),
                     fields(one.path("result"))));
         }
-        return new ResumeState(finished, results);
+        List<ResumeState.Batch> batches = new ArrayList<>();
+        for (JsonNode one : node.path("batches")) {
+            List<String> hosts = new ArrayList<>();
+            one.path("hosts").forEach(host -> hosts.add(host.asText()));
+            batches.add(new ResumeState.Batch(one.path("play").asInt(), hosts));
+        }
+        return new ResumeState(finished, results, batches);
     }
 
     private static Value.MapValue fields(JsonNode node) {

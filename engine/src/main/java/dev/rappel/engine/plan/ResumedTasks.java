@@ -74,6 +74,32 @@ final class ResumedTasks {
     }
 
     /**
+     * Returns the hosts that completed a {@code run_once} task on behalf of this host, most recent first. A play with a
+     * single batch runs it on behalf of all hosts, including those that were unreachable.
+     */
+    List<String> runOnceExecutors(Play play, Task task, String host) {
+        Position position = positions.get(task);
+        if (position == null || !task.runOnce()) {
+            return List.of();
+        }
+        boolean singleBatch =
+                !play.strategy().rolls() && play.strategy().partition().isEmpty();
+        return state.finished().reversed().stream()
+                .filter(change -> isSameTask(change, position, position.name()))
+                .filter(change -> singleBatch || batchOf(change).contains(host))
+                .map(FinishedChange::host)
+                .distinct()
+                .filter(play.hosts()::contains)
+                .toList();
+    }
+
+    private List<String> batchOf(FinishedChange change) {
+        return change.batch() == FinishedChange.UNKNOWN_BATCH
+                ? List.of(change.host())
+                : state.batches().get(change.batch()).hosts();
+    }
+
+    /**
      * Whether the change was made by this task, which may have been moved within its play or renamed. Without a digest
      * of the arguments to confirm it, an equal index is not sufficient.
      */

@@ -163,8 +163,8 @@ final class BatchSchedule {
         if (due.isEmpty() || doneOnce.contains(number)) {
             return List.of();
         }
-        return List.of(IncludeConditionEvaluator.runOnceHost(
-                        play, task, due.stream().map(context::host).toList(), context.values())
+        return List.of(context.calls()
+                .runOnceHost(play, task, due.stream().map(context::host).toList(), context.values())
                 .name());
     }
 

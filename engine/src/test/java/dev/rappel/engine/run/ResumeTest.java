@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A resumed run does not repeat a finished act. */
 final class ResumeTest {
@@ -58,6 +59,27 @@ final class ResumeTest {
     /** Removes what released versions did not journal. */
     private void dropReceipts() throws IOException {
         Files.writeString(trial.journal, Files.readString(trial.journal).replace("\"arguments\":", "\"ignored\":"));
+    }
+
+    private long timesOnAnyHost(String act) {
+        return trial.hosts.done().stream()
+                .filter(line -> line.endsWith(" " + act))
+                .count();
+    }
+
+    /** Fails the next change on a host. */
+    private void failOn(String host) {
+        trial.hosts.onPut = (on, _) -> {
+            if (on.equals(host)) {
+                trial.hosts.onPut = (_, _) -> {};
+                throw new IllegalStateException(host + " fails");
+            }
+        };
+    }
+
+    private void moveLeaderTo(String host) {
+        List.of("h1", "h2", "h3").forEach(other -> trial.hosts.of(other).remove("leader"));
+        trial.hosts.of(host).put("leader", "yes");
     }
 
     private int times(String act) {
@@ -209,5 +231,45 @@ final class ResumeTest {
         resume(roll(after.split(";", -1)));
 
         assertThat(times("h1 put other=done")).isEqualTo(1);
+    }
+
+    @Test
+    void a_run_once_command_of_a_follower_that_ran_ahead_is_not_repeated() throws Exception {
+        trial.modules = trial.modules.guardedBy(List.of(new MemoryGuard(trial.hosts)));
+        trial.putEverywhere("member", "a");
+        moveLeaderTo("h1");
+        String playbook = play(
+                "",
+                "keep: {key: db, value: down, mode: stops}",
+                "action: {key: ran}, run_once: true, register: ran",
+                "keep: {key: db, value: up, mode: starts}",
+                "keep: {key: copy, value: '{{ran.output}}'}");
+        failOn("h3");
+        assertThat(trial.run(playbook).failure()).isPresent();
+        killedAfter("task_failed");
+
+        resume(playbook);
+
+        assertThat(trial.hosts.done())
+                .filteredOn(line -> line.contains(" put ran="))
+                .containsExactly("h2 put ran=done");
+        assertThat(trial.hosts.of("h1")).containsEntry("copy", "output-of-h2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"h1", "h2", "h3"})
+    void only_the_pending_batch_runs_a_run_once_command_after_the_leader_moved(String leader) throws Exception {
+        String playbook = play("", "keep: {key: conf}")
+                + play("  strategy: {serial: 2, last: keep.leads}\n", COMMAND + ", run_once: true");
+        moveLeaderTo("h3");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        killedAfter("act_ended");
+        trial.hosts.of("h3").remove("ran");
+        moveLeaderTo(leader);
+
+        resume(playbook);
+
+        assertThat(timesOnAnyHost("put ran=done")).isEqualTo(3);
+        assertThat(trial.hosts.of("h3")).containsKey("ran");
     }
 }
