@@ -38,7 +38,7 @@ public sealed interface CallResolution {
             RunAs rights,
             boolean changedEarlier,
             Supplier<String> arguments,
-            Optional<FinishedChange> finished)
+            Optional<ResumedCall> finished)
             implements CallResolution {
         /** Observes the state that a call manages. */
         @FunctionalInterface
@@ -56,25 +56,26 @@ public sealed interface CallResolution {
          * @param earlier the acts of this run on the host so far
          * @return empty if the task must be observed and run normally
          */
-        public Optional<Recalled<A, S>> recall(List<Act> earlier, Observer<A, S> observer)
+        public Optional<Recalled<A, S>> recall(List<PrecedingAct> earlier, Observer<A, S> observer)
                 throws Failure, InterruptedException {
-            if (finished.isEmpty()
-                    || finished.get()
-                            .isOutdatedBy(
-                                    earlier, changesAnything(finished.get().acts()))) {
+            if (finished.isEmpty()) {
+                return Optional.empty();
+            }
+            FinishedChange change = finished.get().change();
+            if (finished.get().isOutdatedBy(earlier, changesAnything(change.acts()))) {
                 return Optional.empty();
             }
             // Without a digest of the arguments, the subjects are the only evidence that this is the same call.
-            if (finished.get().arguments().isEmpty()
+            if (change.arguments().isEmpty()
                     && module.diff(observer.observe(call), call) instanceof Change.Some<S> some
-                    && finished.get().isUnrelatedTo(some.acts())) {
+                    && change.isUnrelatedTo(some.acts())) {
                 return Optional.empty();
             }
-            ModuleCall<A> done = call.done(finished.get().done());
+            ModuleCall<A> done = call.done(change.done());
             S state = observer.observe(done);
             boolean nothingLeft = switch (module.diff(state, done)) {
                 case Change.None<S> _ -> true;
-                case Change.Some<S> some -> finished.get().explains(some.acts());
+                case Change.Some<S> some -> change.explains(some.acts());
                 case Change.Blocked<S> _ -> false;
             };
             return nothingLeft ? Optional.of(new Recalled<>(with(done, finished), state)) : Optional.empty();
@@ -86,11 +87,11 @@ public sealed interface CallResolution {
         }
 
         /** Returns this call with the result and change recorded by the run being resumed. */
-        Ready<A, S> resuming(Optional<Value.MapValue> result, Optional<FinishedChange> change) {
+        Ready<A, S> resuming(Optional<Value.MapValue> result, Optional<ResumedCall> change) {
             return with(result.map(call::resuming).orElse(call), change);
         }
 
-        private Ready<A, S> with(ModuleCall<A> other, Optional<FinishedChange> change) {
+        private Ready<A, S> with(ModuleCall<A> other, Optional<ResumedCall> change) {
             return new Ready<>(module, other, title, on, rights, changedEarlier, arguments, change);
         }
 

@@ -275,11 +275,12 @@ public final class CallResolver {
     }
 
     private CallResolution resuming(CallResolution.Ready<?, ?> ready, Task task, String host, int iteration) {
-        Optional<FinishedChange> finished = resumed.finished(task, host, iteration, secrets.mask(ready.title()), ready)
+        Optional<ResumedCall> finished = resumed.finished(task, host, iteration, secrets.mask(ready.title()), ready)
                 .filter(_ -> !ready.module().repeatsOnResume())
                 // Journals hold no secrets, so later tasks would get a mask instead of the
                 // result.
-                .filter(change -> task.register().isEmpty() || !isMasked(change.done()));
+                .filter(call ->
+                        task.register().isEmpty() || !isMasked(call.change().done()));
         return ready.resuming(resumed.result(task, host), finished);
     }
 

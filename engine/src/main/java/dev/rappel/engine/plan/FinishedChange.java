@@ -51,19 +51,11 @@ public record FinishedChange(
                 };
     }
 
-    /**
-     * Whether this change must be repeated because the new run modifies the host first. For example, an earlier
-     * restart or reload cannot have picked up those modifications.
-     *
-     * @param earlier the acts of the new run on the host that precede this task
-     * @param program whether the change ran a program, such as a migration, that may not be safe to repeat
-     */
-    boolean isOutdatedBy(List<Act> earlier, boolean program) {
-        return (!program || interrupts())
-                && earlier.stream()
-                        .anyMatch(act -> act.kind().changes()
-                                && act.kind() != Act.Kind.INTERRUPT
-                                && !act.steps().isEmpty());
+    /** Whether an act may modify something that a service picks up only when it is restarted or reloaded. */
+    public static boolean requiresRestart(Act act) {
+        return act.kind().changes()
+                && act.kind() != Act.Kind.INTERRUPT
+                && !act.steps().isEmpty();
     }
 
     /** Whether this change interrupted a service or the host. */

@@ -51,12 +51,13 @@ record PlannedCallResult(
     /**
      * The planned work that precedes an iteration.
      *
-     * @param here the acts on the iteration's host, oldest first
+     * @param preceding the acts on the iteration's host, oldest first
      * @param changes whether anything changes on any host
      * @param unpredictable whether there may be changes beyond the declared acts
      * @param usesEarlierResults whether the task uses values set by earlier tasks
      */
-    record Before(List<Act> here, boolean changes, boolean unpredictable, BooleanSupplier usesEarlierResults) {
+    record Before(
+            List<PrecedingAct> preceding, boolean changes, boolean unpredictable, BooleanSupplier usesEarlierResults) {
         private boolean lifts(Change.Lifted lifted) {
             return switch (lifted) {
                 case NEVER -> false;
@@ -80,18 +81,19 @@ record PlannedCallResult(
             boolean elsewhere)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
-        boolean changed = (elsewhere && before.changes()) || changes(before.here());
+        List<Act> here = before.preceding().stream().map(PrecedingAct::act).toList();
+        boolean changed = (elsewhere && before.changes()) || changes(here);
         S state;
         Change<S> change;
         try {
             Optional<CallResolution.Ready.Recalled<A, S>> recalled = ready.recall(
-                    before.here(),
-                    call -> module.predict(HostObserver.at(host, module.observe(call)), call, before.here()));
+                    before.preceding(),
+                    call -> module.predict(HostObserver.at(host, module.observe(call)), call, here));
             if (recalled.isPresent() && !(changed && module.seesAnything(ready.call()))) {
                 return same(module, recalled.get().state(), recalled.get().ready(), task, before.changes());
             }
             ObservationMethod<S> observation = module.observe(ready.call());
-            state = module.predict(HostObserver.at(host, observation), ready.call(), before.here());
+            state = module.predict(HostObserver.at(host, observation), ready.call(), here);
             change = module.diff(state, ready.call());
             if (observation instanceof ObservationMethod.Known
                     && change instanceof Change.Some<S> some

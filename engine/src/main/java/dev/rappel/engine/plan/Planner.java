@@ -2,7 +2,6 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
@@ -38,7 +37,7 @@ public final class Planner {
     private final List<String> unreachable;
     private final Parallel parallel;
     private final LearnedValues values = new LearnedValues();
-    private final Map<String, List<Act>> planned = new HashMap<>();
+    private final Map<String, List<PrecedingAct>> planned = new HashMap<>();
 
     /** The plays planned so far, including the current one. */
     private final List<Play> plays = new ArrayList<>();
@@ -280,7 +279,7 @@ public final class Planner {
      *
      * @param acts the acts, by the host that they run on
      */
-    private record HostIterations(List<PlannedCallResult> turns, Map<String, List<Act>> acts) {}
+    private record HostIterations(List<PlannedCallResult> turns, Map<String, List<PrecedingAct>> acts) {}
 
     private HostIterations turns(
             Play play,
@@ -343,10 +342,10 @@ public final class Planner {
             HostPartitions partitions,
             PrefetchedHost prefetched,
             boolean afterChanges,
-            Map<String, List<Act>> own)
+            Map<String, List<PrecedingAct>> own)
             throws Failure, InterruptedException {
-        List<Act> here = own.computeIfAbsent(ready.on(), _ -> new ArrayList<>());
-        List<Act> earlier = new ArrayList<>(planned.getOrDefault(ready.on(), List.of()));
+        List<PrecedingAct> here = own.computeIfAbsent(ready.on(), _ -> new ArrayList<>());
+        List<PrecedingAct> earlier = new ArrayList<>(planned.getOrDefault(ready.on(), List.of()));
         earlier.addAll(here);
         PlannedCallResult.Before before =
                 new PlannedCallResult.Before(earlier, afterChanges, unpredictable, () -> usesEarlier(play, task, host));
@@ -362,7 +361,7 @@ public final class Planner {
                 before,
                 task.runOnce() || !ready.on().equals(host.name()));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
-            here.addAll(acts);
+            acts.forEach(act -> here.add(new PrecedingAct(host.name(), plays.size() - 1, act)));
         }
         return call;
     }

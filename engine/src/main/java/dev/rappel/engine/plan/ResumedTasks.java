@@ -56,7 +56,7 @@ final class ResumedTasks {
     }
 
     /** Returns the change that this iteration completed with the same arguments. */
-    Optional<FinishedChange> finished(
+    Optional<ResumedCall> finished(
             Task task, String host, int iteration, String title, CallResolution.Ready<?, ?> call) {
         Position position = positions.get(task);
         if (position == null) {
@@ -70,7 +70,15 @@ final class ResumedTasks {
                         .orElseGet(() -> hasName(change, position, title)
                                 || change.interrupts()
                                 || !call.changesAnything(change.acts())))
-                .findFirst();
+                .findFirst()
+                .map(change -> new ResumedCall(change, other -> hadStarted(other, change)));
+    }
+
+    private boolean hadStarted(String host, FinishedChange change) {
+        return state.batches().stream()
+                .limit(change.batch() + 1L)
+                .anyMatch(
+                        batch -> batch.play() == change.play() && batch.hosts().contains(host));
     }
 
     /**

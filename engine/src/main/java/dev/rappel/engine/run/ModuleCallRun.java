@@ -12,6 +12,7 @@ import dev.rappel.engine.plan.ActSignature;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.PrecedingAct;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
@@ -79,7 +80,11 @@ final class ModuleCallRun<A extends Record, S> {
                             ? Optional.empty()
                             : ready.recall(
                                     context.changes().done(ready.on()).stream()
-                                            .flatMap(change -> change.acts().stream())
+                                            .flatMap(change -> change.acts().stream()
+                                                    .map(act -> new PrecedingAct(
+                                                            change.place().host(),
+                                                            change.place().play(),
+                                                            act)))
                                             .toList(),
                                     done -> retryOnce(() -> context.stop()
                                             .interruptibly(() -> HostObserver.at(this::host, module.observe(done)))));

@@ -9,6 +9,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.OnlyModule;
+import dev.rappel.engine.plan.PlannedOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,9 +50,14 @@ final class ResumeTest {
 
     /** Cuts the journal after the first event of this name, as if the run had been killed there. */
     private void killedAfter(String event) throws IOException {
+        killedAfter(event, "");
+    }
+
+    /** Cuts the journal after the first event of this name that contains the text. */
+    private void killedAfter(String event, String text) throws IOException {
         List<String> lines = Files.readAllLines(trial.journal);
         int end = (int) lines.stream()
-                .takeWhile(line -> !line.contains("\"event\":\"" + event + "\""))
+                .takeWhile(line -> !line.contains("\"event\":\"" + event + "\"") || !line.contains(text))
                 .count();
         Files.write(trial.journal, lines.subList(0, end + 1));
     }
@@ -271,5 +277,37 @@ final class ResumeTest {
 
         assertThat(timesOnAnyHost("put ran=done")).isEqualTo(3);
         assertThat(trial.hosts.of("h3")).containsKey("ran");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"h1", "h2"})
+    void pending_tasks_delegated_to_a_finished_host_do_not_repeat_its_restart(String leader) throws Exception {
+        String playbook = play("", "keep: {key: conf}")
+                + play(
+                        "  strategy: {serial: 1, last: keep.leads}\n",
+                        "action: {key: drained, value: '{{inventory_hostname}}'}, delegate_to: h1",
+                        RESTART);
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        killedAfter("act_ended", "restart");
+        moveLeaderTo(leader);
+
+        resume(playbook);
+
+        assertThat(trial.plans.getLast().plays().getLast().tasks().getLast().turns("h1"))
+                .noneMatch(PlannedOutcome::changes);
+        assertThat(times("h1 put drained=h3")).isEqualTo(2);
+        assertThat(times("h1 put restarted=done")).isEqualTo(1);
+    }
+
+    @Test
+    void a_delegated_change_that_preceded_a_restart_and_is_repeated_repeats_the_restart() throws Exception {
+        String playbook =
+                roll("action: {key: conf, value: one}, delegate_to: h2, when: inventory_hostname == 'h1'", RESTART);
+        assertThat(trial.run(playbook).failure()).isEmpty();
+
+        resume(playbook.replace("one", "two"));
+
+        assertThat(times("h1 put restarted=done")).isEqualTo(1);
+        assertThat(times("h2 put restarted=done")).isEqualTo(2);
     }
 }
