@@ -51,7 +51,9 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
             throws Failure, InterruptedException {
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks);
-        return new Planned(plays, planner.learnedValues(), planner.printsMessages());
+        return calls.reopenReversedChanges(plays)
+                ? plan(playbooks, order, unreachable)
+                : new Planned(plays, planner.learnedValues(), planner.printsMessages());
     }
 
     /**

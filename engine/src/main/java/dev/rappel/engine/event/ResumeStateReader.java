@@ -81,8 +81,9 @@ final class ResumeStateReader {
         finished.removeIf(change -> change.host().equals(place.host())
                 && compare(change, place) == 0
                 && change.title().equals(place.title()));
-        finished.replaceAll(change ->
-                change.host().equals(place.host()) && compare(change, place) < 0 ? change.followedBy(act) : change);
+        finished.replaceAll(change -> change.host().equals(place.host()) && compare(change, place) < 0
+                ? change.followedBy(act, place.play(), place.task(), place.turn())
+                : change);
     }
 
     private void finish(Event.TaskPlace place, Optional<String> arguments, Value.MapValue done) {
@@ -101,7 +102,7 @@ final class ResumeStateReader {
                 arguments,
                 acts,
                 done,
-                false));
+                Optional.empty()));
     }
 
     private void record(Event.TaskPlace place, Value.MapValue result) {

@@ -105,6 +105,20 @@ public final class CallResolver {
         return resumed.state();
     }
 
+    /**
+     * Stops skipping the reversed changes of the resumed run that enclose work in this plan.
+     *
+     * @return whether there were any, in which case the playbooks must be planned again
+     */
+    public boolean reopenReversedChanges(List<PlayPlan> plan) {
+        return resumed.reversed()
+                .reopen(
+                        plan,
+                        task -> modules.find(task.module())
+                                .filter(spec -> module(spec).repeatsOnResume())
+                                .isPresent());
+    }
+
     private Module<?, ?> module(ModuleSpec<?> spec) {
         return instances.computeIfAbsent(spec.name(), _ -> modules.module(spec));
     }

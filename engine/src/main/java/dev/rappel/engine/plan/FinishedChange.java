@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A change that the run being resumed completed and did not roll back.
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param arguments the digest of the task's arguments; empty if the journal predates it
  * @param acts the acts that modified the host, without their steps
  * @param done what the acts returned, for {@link ModuleCall#done}
- * @param reversed whether a later task of that run did the opposite, as a start does after a stop
+ * @param reversal how later tasks of that run modified the same subjects, as a start does after a stop
  */
 public record FinishedChange(
         String host,
@@ -27,28 +28,39 @@ public record FinishedChange(
         Optional<String> arguments,
         List<Act> acts,
         Value.MapValue done,
-        boolean reversed) {
+        Optional<Reversal> reversal) {
     public static final int UNKNOWN_BATCH = -1;
 
     public FinishedChange {
         acts = List.copyOf(acts);
     }
 
-    /** Returns this change, marked as reversed if a later act on its host undoes it. */
-    public FinishedChange followedBy(Act later) {
-        return acts.stream().anyMatch(act -> reverses(later, act))
-                ? new FinishedChange(host, play, task, turn, batch, title, moduleUse, arguments, acts, done, true)
-                : this;
+    /**
+     * The subjects of a change that later tasks modified again, and the last iteration that did so.
+     */
+    public record Reversal(List<String> subjects, int play, int task, int turn) {
+        public Reversal {
+            subjects = List.copyOf(subjects);
+        }
     }
 
-    private static boolean reverses(Act later, Act earlier) {
-        return later.subject().equals(earlier.subject())
-                && switch (earlier.kind()) {
-                    case CREATE -> later.kind() == Act.Kind.REMOVE;
-                    case REMOVE -> later.kind() == Act.Kind.CREATE;
-                    case INTERRUPT -> later.kind() == Act.Kind.CHANGE;
-                    case CHANGE, CHECK, ASK -> false;
-                };
+    /** Returns this change, marked as reversed if an act of the given later iteration modifies one of its subjects. */
+    public FinishedChange followedBy(Act later, int laterPlay, int laterTask, int laterTurn) {
+        if (acts.stream().noneMatch(act -> act.subject().equals(later.subject()))) {
+            return this;
+        }
+        List<String> subjects = Stream.concat(reversedSubjects().stream(), Stream.of(later.subject()))
+                .distinct()
+                .toList();
+        return withReversal(Optional.of(new Reversal(subjects, laterPlay, laterTask, laterTurn)));
+    }
+
+    FinishedChange withReversal(Optional<Reversal> other) {
+        return new FinishedChange(host, play, task, turn, batch, title, moduleUse, arguments, acts, done, other);
+    }
+
+    private List<String> reversedSubjects() {
+        return reversal.map(Reversal::subjects).orElse(List.of());
     }
 
     /** Whether an act may modify something that a service picks up only when it is restarted or reloaded. */
@@ -74,12 +86,12 @@ public record FinishedChange(
 
     /** Whether these acts appear necessary only because a later task of the resumed run reversed this change. */
     boolean explains(List<Act> needed) {
-        return reversed
-                && needed.stream()
-                        .filter(act -> act.kind().changes())
+        List<Act> changing = needed.stream().filter(act -> act.kind().changes()).toList();
+        // A service that needs a start may have crashed since.
+        return !changing.isEmpty()
+                && changing.stream()
                         .allMatch(act ->
-                                !isRestart(act) && acts.stream().anyMatch(own -> ActSignature.sameTarget(own, act)))
-                && needed.stream().anyMatch(act -> act.kind().changes() && act.kind() != Act.Kind.CHANGE);
+                                reversedSubjects().contains(act.subject()) && !isRestart(act) && !act.startsService());
     }
 
     private static boolean isRestart(Act act) {

@@ -33,7 +33,7 @@ final class ResumeStateJson {
             ArrayNode list = one.putArray("acts");
             change.acts().forEach(act -> list.add(acts.write(act)));
             one.set("done", values.write(change.done()));
-            one.put("reversed", change.reversed());
+            change.reversal().ifPresent(reversal -> write(reversal, one.putObject("reversal"), values));
         }
         ArrayNode results = node.putArray("results");
         for (ResumeState.TaskResult result : state.results()) {
@@ -50,6 +50,12 @@ final class ResumeStateJson {
             batch.hosts().forEach(hosts::add);
         }
         return node;
+    }
+
+    private static void write(FinishedChange.Reversal reversal, ObjectNode node, ValueJson values) {
+        ArrayNode subjects = node.putArray("subjects");
+        reversal.subjects().forEach(subject -> subjects.add(values.text(subject)));
+        node.put("play", reversal.play()).put("task", reversal.task()).put("turn", reversal.turn());
     }
 
     static ResumeState read(JsonNode node) {
@@ -71,7 +77,7 @@ final class ResumeStateJson {
                     Optional.ofNullable(one.path("arguments").textValue()),
                     acts,
                     fields(one.path("done")),
-                    one.path("reversed").asBoolean()));
+                    Optional.ofNullable(one.get("reversal")).map(ResumeStateJson::reversal)));
         }
         List<ResumeState.TaskResult> results = new ArrayList<>();
         for (JsonNode one : node.path("results")) {
@@ -84,11 +90,23 @@ final class ResumeStateJson {
         }
         List<ResumeState.Batch> batches = new ArrayList<>();
         for (JsonNode one : node.path("batches")) {
-            List<String> hosts = new ArrayList<>();
-            one.path("hosts").forEach(host -> hosts.add(host.asText()));
-            batches.add(new ResumeState.Batch(one.path("play").asInt(), hosts));
+            batches.add(new ResumeState.Batch(one.path("play").asInt(), texts(one.path("hosts"))));
         }
         return new ResumeState(finished, results, batches);
+    }
+
+    private static FinishedChange.Reversal reversal(JsonNode node) {
+        return new FinishedChange.Reversal(
+                texts(node.path("subjects")),
+                node.path("play").asInt(),
+                node.path("task").asInt(),
+                node.path("turn").asInt());
+    }
+
+    private static List<String> texts(JsonNode array) {
+        List<String> texts = new ArrayList<>();
+        array.forEach(text -> texts.add(text.asText()));
+        return texts;
     }
 
     private static Value.MapValue fields(JsonNode node) {

@@ -21,6 +21,7 @@ final class ResumedTasks {
     private record Position(int play, int task, String name, boolean uniqueName, ModuleUse moduleUse) {}
 
     private final IdentityHashMap<Task, Position> positions = new IdentityHashMap<>();
+    private final ReversedChanges reversed = new ReversedChanges();
     private final ResumeState state;
     private final Map<String, List<FinishedChange>> finishedByHost;
 
@@ -55,6 +56,10 @@ final class ResumedTasks {
         return state;
     }
 
+    ReversedChanges reversed() {
+        return reversed;
+    }
+
     /** Returns the change that this iteration completed with the same arguments. */
     Optional<ResumedCall> finished(
             Task task, String host, int iteration, String title, CallResolution.Ready<?, ?> call) {
@@ -71,7 +76,8 @@ final class ResumedTasks {
                                 || change.interrupts()
                                 || !call.changesAnything(change.acts())))
                 .findFirst()
-                .map(change -> new ResumedCall(change, other -> hadStarted(other, change)));
+                .map(change ->
+                        new ResumedCall(reversed.matched(change, position.task()), other -> hadStarted(other, change)));
     }
 
     private boolean hadStarted(String host, FinishedChange change) {

@@ -44,7 +44,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     }
 
     /**
-     * @param kind {@code command}, {@code restart}, {@code stop}, {@code start}, {@code outage} or
+     * @param kind {@code command}, {@code restart}, {@code stop}, {@code start}, {@code edit}, {@code outage} or
      *     {@code role}; the last acts only where the key {@code leader} is set
      */
     public record Arguments(
@@ -96,7 +96,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     }
 
     private static boolean isObservable(Arguments args) {
-        return args.kind().matches("stop|start");
+        return args.kind().matches("stop|start|edit");
     }
 
     private static Step put(Arguments args, String value) {

@@ -29,6 +29,9 @@ final class ResumeTest {
     private static final String FAILS_ON_H2 =
             "keep: {key: check, value: ok, mode: fails_forever}, when: inventory_hostname == 'h2'";
 
+    private static final String MAINTENANCE_ON = "action: {key: maintenance, value: enabled, kind: edit}";
+    private static final String MAINTENANCE_OFF = "action: {key: maintenance, value: disabled, kind: edit}";
+
     @TempDir
     Path directory;
 
@@ -309,5 +312,35 @@ final class ResumeTest {
 
         assertThat(times("h1 put restarted=done")).isEqualTo(1);
         assertThat(times("h2 put restarted=done")).isEqualTo(2);
+    }
+
+    @Test
+    void an_edit_that_a_later_task_reversed_repeats_neither_itself_nor_the_restart() throws Exception {
+        String playbook = roll(MAINTENANCE_ON, RESTART, MAINTENANCE_OFF);
+        trial.putEverywhere("maintenance", "disabled");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        killedAfter("host_done");
+        resume(playbook);
+        killedAfter("run_started");
+
+        resume(playbook);
+
+        assertThat(times("h1 put maintenance=enabled")).isEqualTo(1);
+        assertThat(times("h1 put restarted=done")).isEqualTo(1);
+        assertThat(times("h2 put restarted=done")).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"edit", "stop"})
+    void a_reversed_change_is_repeated_around_new_work(String kind) throws Exception {
+        String playbook =
+                roll(MAINTENANCE_ON.replace("edit", kind), "action: {key: conf, value: one}", MAINTENANCE_OFF);
+        trial.putEverywhere("maintenance", "disabled");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+
+        resume(playbook.replace("one", "two"));
+
+        assertThat(trial.hosts.done())
+                .containsSequence("h1 put maintenance=enabled", "h1 put conf=two", "h1 put maintenance=disabled");
     }
 }
