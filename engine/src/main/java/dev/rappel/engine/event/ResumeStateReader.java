@@ -52,6 +52,14 @@ final class ResumeStateReader {
                 batch.hosts().forEach(host -> batchByHost.put(host, batches.size()));
                 batches.add(new ResumeState.Batch(batch.play(), batch.hosts()));
             }
+            // A restart in an earlier run has not picked up this change, even if this run is killed before it repeats
+            // it.
+            case Event.ChangeStarted started
+            when started.on().equals(started.place().host())
+                    && started.acts().stream().anyMatch(FinishedChange::requiresRestart) ->
+                finished.removeIf(change -> change.host().equals(started.on())
+                        && change.interrupts()
+                        && compare(change, started.place()) > 0);
             case Event.ActStarted started
             when started.act().kind().changes() && !started.remedy() -> start(started.place(), started.act());
             case Event.ActEnded end

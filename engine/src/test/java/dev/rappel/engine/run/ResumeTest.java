@@ -343,4 +343,18 @@ final class ResumeTest {
         assertThat(trial.hosts.done())
                 .containsSequence("h1 put maintenance=enabled", "h1 put conf=two", "h1 put maintenance=disabled");
     }
+
+    @Test
+    void a_restart_is_still_due_if_the_resume_that_modified_the_host_was_killed() throws Exception {
+        assertThat(trial.run(roll("action: {key: conf, value: one}", RESTART)).failure())
+                .isEmpty();
+        String edited = roll("action: {key: conf, value: two}", RESTART);
+        resume(edited);
+        killedAfter("act_ended");
+
+        resume(edited);
+
+        assertThat(times("h1 put conf=two")).isEqualTo(1);
+        assertThat(times("h1 put restarted=done")).isEqualTo(3);
+    }
 }
