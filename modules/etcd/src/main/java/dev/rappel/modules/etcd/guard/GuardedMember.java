@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An etcd member that is about to be interrupted.
  *
+ * @param hadProcess whether its server process was visible before the interruption
  * @param status its status before the interruption; empty if it did not respond
  * @param refusal the error if the member responds but rejects reads, in which case it also rejects a leadership
  *     transfer
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 record GuardedMember(
         String unit,
+        boolean hadProcess,
         MemberAccessByHost connections,
         EtcdGuardSettings settings,
         Optional<MemberStatus> status,
@@ -82,6 +84,7 @@ record GuardedMember(
                     status.isPresent() && !state.listed().isEmpty() ? refusal(host, connections) : Optional.empty();
             GuardedMember found = new GuardedMember(
                     member.unit(),
+                    member.hasProcess(),
                     connections,
                     settings,
                     status.filter(_ -> refusal.isEmpty()),
@@ -311,7 +314,10 @@ record GuardedMember(
         while (true) {
             HostMembers.State state = HostMembers.query(host, unit, List.of())
                     .find(unit)
-                    .map(HostMembers.Member::state)
+                    // A wrapper unit is active before its container has started.
+                    .map(now -> hadProcess && !now.hasProcess() && now.isRunning()
+                            ? HostMembers.State.CHANGING
+                            : now.state())
                     .orElse(HostMembers.State.STOPPED);
             if (state == HostMembers.State.STOPPED) {
                 return false;

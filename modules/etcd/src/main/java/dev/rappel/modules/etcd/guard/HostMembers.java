@@ -39,10 +39,15 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
 
     /**
      * @param unit its systemd unit; the configured unit for a member that has none
+     * @param pids its server processes
      */
-    record Member(Kind kind, String unit, State state, boolean hasProcess) {
+    record Member(Kind kind, String unit, State state, List<String> pids) {
+        boolean hasProcess() {
+            return !pids.isEmpty();
+        }
+
         boolean isRunning() {
-            return hasProcess || state == State.ACTIVE;
+            return hasProcess() || state == State.ACTIVE;
         }
     }
 
@@ -69,7 +74,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
                         Kind.valueOf(fields[1].toUpperCase(Locale.ROOT)),
                         fields[2],
                         State.valueOf(fields[3].toUpperCase(Locale.ROOT)),
-                        fields[4].equals("yes")));
+                        fields[4].equals("-") ? List.of() : List.of(fields[4].split(",", -1))));
             } else if (fields[0].equals("affected") && fields.length == 2) {
                 affected.add(fields[1]);
             }

@@ -2,20 +2,24 @@
 # Lists the etcd members of this host. Needs no privileges; `requiring` is defined before it.
 # $1: the configured unit; $2…: units that are about to be interrupted.
 # Output:
-#   member KIND UNIT STATE PROCESS
+#   member KIND UNIT STATE PIDS
 #     KIND: unit, pod (a static pod) or other (a container, or a process outside any unit)
 #     STATE: active, changing (starting, stopping, or a job or shutdown is pending) or stopped
-#     PROCESS: yes if an etcd server process was found, else no
+#     PIDS: the etcd server processes, separated by commas, or - if none was found
 #   affected UNIT
 #     a unit that goes down with the interrupted ones; printed only if there is a member
 configured=$1
 shift
 nl='
 '
-servers='' proxies=' '
+servers='' proxies=' ' processes='' container_clients=' '
 for p in /proc/[0-9]*; do
   read -r name <"$p/comm" || continue
-  case $name in etcd | etcd[0-9]* | etcd[-_.][0-9]* | etcd-v[0-9]*) ;; *) continue ;; esac
+  case $name in
+  etcd | etcd[0-9]* | etcd[-_.][0-9]* | etcd-v[0-9]*) client= ;;
+  docker | docker-compose | podman) client=yes ;;
+  *) continue ;;
+  esac
   where=other
   while IFS= read -r line; do
     case $line in
@@ -26,15 +30,23 @@ for p in /proc/[0-9]*; do
       if [ ${#uid} = 32 ]; then where=pod; else where=; fi
       break
       ;;
-    */docker/* | */docker-*.scope* | */libpod-*) [ "${line%.service*}" = "$line" ] || where=${line%.service*}.service ;;
     */user@*.service/*) break ;;
     *.service*) where=${line%.service*}.service ;;
+    */docker/* | */docker-*.scope*) [ "$where" != other ] || where=docker ;;
+    */libpod-*) [ "$where" != other ] || where=podman ;;
     esac
   done <"$p/cgroup"
   where=${where##*/}
+  if [ -n "$client" ]; then
+    container_clients="$container_clients$where "
+    continue
+  fi
   case $(tr '\0' ' ' <"$p/cmdline") in
   *' gateway '* | *' grpc-proxy '*) proxies="$proxies$where " ;;
-  *) case $nl$servers in *"$nl$where$nl"*) ;; *) servers=$servers$where$nl ;; esac ;;
+  *)
+    processes="$processes $where=${p##*/}"
+    case $nl$servers in *"$nl$where$nl"*) ;; *) servers=$servers$where$nl ;; esac
+    ;;
   esac
 done 2>/dev/null
 
@@ -63,27 +75,77 @@ member() {
   echo "member $*"
 }
 
+# Prints the active services that seem to run etcd in a container: they mention etcd and use docker or podman.
+wrappers() {
+  { systemctl show -p Id,ActiveState,SubState,ExecStartPre,ExecStart,ExecStop -- '*.service' 2>/dev/null; echo; } |
+    sed 's/--etcd-[^ ]*//g' | while IFS='=' read -r key value; do
+    case $key in
+    Id) service=$value ;;
+    ActiveState) active=$value ;;
+    SubState) sub=$value ;;
+    Exec*) commands="$commands $value" ;;
+    '')
+      case $container_clients in *" $service "*) commands="$commands docker" ;; esac
+      # A script that has exited may have started a detached container.
+      case $service/$sub in *etcd*/exited) commands="$commands docker" ;; esac
+      case $active/$service$commands in
+      active/*etcd*) case $commands in *docker* | *podman*) echo "$service" ;; esac ;;
+      esac
+      service='' active='' sub='' commands=''
+      ;;
+    esac
+  done
+}
+
+# Reports the servers that run outside any unit. Sets container to the unit that they are reported under, and
+# container_units to the other units that may take them down.
+outside_units() {
+  container_units=
+  if [ "$own_state" != stopped ] && [ -z "$(pids_in "$own")" ]; then
+    container=$own own_pids=$1
+  else
+    case $nl$servers in *"${nl}docker$nl"* | *"${nl}podman$nl"*) container_units=$(wrappers | tr '\n' ' ') ;; esac
+    case ${container_units% } in
+    '' | *' '*) if [ "$own_state" = stopped ]; then container=$own; else return; fi ;;
+    *) container=${container_units% } ;;
+    esac
+    member other "$container" active "$1"
+  fi
+  if [ -n "$(pids_in docker)" ]; then
+    container_units="$container_units docker.service containerd.service snap.docker.dockerd.service"
+  fi
+}
+
+# Prints the PIDs of the servers in the given places, separated by commas.
+pids_in() {
+  pids=
+  for place; do
+    for process in $processes; do
+      [ "${process%=*}" != "$place" ] || pids=$pids,${process##*=}
+    done
+  done
+  echo "${pids#,}"
+}
+
 show "$configured"
-own=$id own_load=$load own_state=$state
-IFS=$nl
+own=$id own_load=$load own_state=$state own_pids=- container='' container_units=''
 set -f
 for where in $servers; do
-  IFS=' '
   case $where in
-  pod) member pod "$own" active yes ;;
-  other) [ "$own_state" != stopped ] || member other "$own" active yes ;;
-  *) show "$where" && member unit "$id" "$state" yes ;;
+  pod) member pod "$own" active "$(pids_in pod)" ;;
+  other | docker | podman) ;;
+  *) show "$where" && member unit "$id" "$state" "$(pids_in "$where")" ;;
   esac
 done
-IFS=" $nl"
-set +f
+outside=$(pids_in other docker podman)
+[ -z "$outside" ] || outside_units "$outside"
 case $nl$servers$proxies in
 *"$nl$own$nl"* | *" $own "* | *"${nl}pod$nl"*) ;;
 *)
   if [ "$own_load" = loaded ]; then
-    member unit "$own" "$own_state" no
+    member unit "$own" "$own_state" "$own_pids"
   elif [ -f /etc/kubernetes/manifests/etcd.yaml ]; then
-    member pod "$own" changing no
+    member pod "$own" changing -
   fi
   ;;
 esac
@@ -91,5 +153,8 @@ esac
 [ -n "$found" ] || exit 0
 for unit; do
   show "$unit"
-  { echo "$id" && requiring "$id"; } | sed 's/^/affected /'
+  for affected in "$id" $(requiring "$id"); do
+    echo "affected $affected"
+    case " $container_units " in *" $affected "*) [ -z "$container" ] || echo "affected $container" ;; esac
+  done
 done

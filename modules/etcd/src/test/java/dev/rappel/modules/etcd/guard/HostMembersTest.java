@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 final class HostMembersTest {
     private final HostMembers host = HostMembers.parse("""
-        member unit etcd-main.service active yes
-        member unit etcd-events.service changing yes
-        member unit etcd.service stopped no
-        member pod etcd.service active yes
+        member unit etcd-main.service active 70
+        member unit etcd-events.service changing 70
+        member unit etcd.service stopped -
+        member pod etcd.service active 70
         affected data.mount
         affected etcd-events.service
         """);

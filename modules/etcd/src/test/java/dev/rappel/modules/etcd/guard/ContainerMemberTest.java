@@ -1,0 +1,77 @@
+package dev.rappel.modules.etcd.guard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.module.Disruption;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which units take down an etcd that runs in a container. */
+final class ContainerMemberTest {
+    private final FakeProcessHost host;
+
+    ContainerMemberTest(@TempDir Path root) throws IOException {
+        host = new FakeProcessHost(root);
+        host.process(70, "etcd", "/system.slice/docker-0a1b.scope");
+        host.runningService("docker", "/usr/bin/dockerd");
+        host.runningService("web", "/usr/bin/docker run nginx");
+        host.runningService("etcd-exporter", "/usr/bin/exporter");
+    }
+
+    private List<String> affectedBy(String unit) throws Exception {
+        List<Disruption.Target> targets = List.of(new Disruption.Unit(unit));
+        return HostMembers.query(host, "etcd", targets).affectedBy(targets).stream()
+                .map(HostMembers.Member::unit)
+                .toList();
+    }
+
+    @Test
+    void the_runtime_takes_it_down_with_or_without_a_wrapper() throws Exception {
+        assertThat(affectedBy("docker")).containsExactly("etcd.service");
+        host.runningService("etcd", "/usr/bin/docker run etcd");
+        assertThat(affectedBy("docker")).containsExactly("etcd.service");
+        assertThat(affectedBy("containerd")).containsExactly("etcd.service");
+        assertThat(affectedBy("etcd")).containsExactly("etcd.service");
+    }
+
+    @Test
+    void a_wrapper_is_found_by_its_command() throws Exception {
+        host.runningService("store", "/usr/bin/docker run quay.io/coreos/etcd");
+        assertThat(affectedBy("store")).containsExactly("store.service");
+        assertThat(affectedBy("docker")).containsExactly("store.service");
+    }
+
+    @Test
+    void a_wrapper_script_is_found_by_its_docker_client() throws Exception {
+        host.runningService("etcd-member", "/opt/bin/start");
+        host.process(60, "docker", "/system.slice/etcd-member.service");
+        assertThat(affectedBy("etcd-member")).containsExactly("etcd-member.service");
+    }
+
+    @Test
+    void each_possible_wrapper_is_guarded() throws Exception {
+        host.runningService("one", "/usr/bin/docker run etcd");
+        host.runningService("two", "/usr/bin/docker start -a etcd");
+        assertThat(affectedBy("one")).hasSize(1);
+        assertThat(affectedBy("two")).hasSize(1);
+    }
+
+    @Test
+    void other_units_are_not_guarded() throws Exception {
+        host.runningService("apiserver", "/usr/bin/docker run kube-apiserver --etcd-servers=http://a:2379");
+        for (String unit : List.of("web", "etcd-exporter", "apiserver")) {
+            assertThat(affectedBy(unit)).as(unit).isEmpty();
+        }
+    }
+
+    @Test
+    void the_runtime_does_not_take_down_a_member_outside_the_container() throws Exception {
+        host.runningService("etcd", "/usr/bin/etcd");
+        host.process(80, "etcd", "/system.slice/etcd.service");
+        assertThat(affectedBy("docker")).isEmpty();
+        assertThat(affectedBy("etcd")).containsExactly("etcd.service");
+    }
+}
