@@ -100,7 +100,7 @@ record GuardedMember(
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
                 return Optional.of(found);
             }
-            if (PeerCensus.take(host, connections).provesNoQuorum(member.state() == HostMembers.State.ACTIVE)) {
+            if (PeerCensus.take(host, connections, state).provesNoQuorum(member.state() == HostMembers.State.ACTIVE)) {
                 return Optional.empty();
             }
             if (status.filter(reported -> reported.leader() == 0).isEmpty()) {
@@ -223,7 +223,7 @@ record GuardedMember(
         }
         if (refusal.isPresent()) {
             return QuorumRules.judgeBlind(
-                    PeerCensus.take(host, connections),
+                    PeerCensus.take(host, connections, state),
                     situation,
                     refusal.get(),
                     QuorumRules.remedy(MemberReason.LOGIN_NEEDED));
@@ -238,7 +238,7 @@ record GuardedMember(
                         ModuleCall.nothing());
             }
             return QuorumRules.judgeBlind(
-                    PeerCensus.take(host, connections),
+                    PeerCensus.take(host, connections, state),
                     situation,
                     problem.text(),
                     QuorumRules.remedy(problem.reason()));

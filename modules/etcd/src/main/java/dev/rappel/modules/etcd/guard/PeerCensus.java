@@ -4,12 +4,17 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ConfiguredMember;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.restart.PeerMemberList;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -20,8 +25,9 @@ import java.util.stream.IntStream;
  * @param active the peers that are running
  * @param stopped the peers that are known to be down
  * @param unknown the peers that could not be checked
+ * @param identified false if the member may have peers, but none could be identified
  */
-record PeerCensus(List<String> active, List<String> stopped, List<String> unknown) {
+record PeerCensus(List<String> active, List<String> stopped, List<String> unknown, boolean identified) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     enum Presence {
@@ -31,20 +37,73 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
         NO_MEMBER
     }
 
-    static PeerCensus take(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
+    PeerCensus(List<String> active, List<String> stopped, List<String> unknown) {
+        this(active, stopped, unknown, true);
+    }
+
+    /**
+     * Checks the peers in the member list, which comes from {@code state} or else from the member's peer port. Without
+     * a list, falls back to the hosts of the play and {@code initial-cluster}, which may both be incomplete.
+     */
+    static PeerCensus take(HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        String unit = connections.of(host).unit();
+        Optional<List<ListedMember>> listed = state.on(host.name())
+                .filter(_ -> !state.listed().isEmpty())
+                .map(self -> state.listed().stream()
+                        .filter(member -> member.id() != self.status().id())
+                        .toList());
+        if (listed.isEmpty()) {
+            listed = PeerMemberList.peersOf(host, unit);
+        }
+        if (listed.isPresent()) {
+            PeerCensus byPort = ofVoters(host, listed.get());
+            PeerCensus byUnit = ofPlay(host, connections);
+            // A member that is still starting already accepts connections.
+            return byUnit.size() == byPort.size()
+                            && byUnit.active().size() <= byPort.active().size()
+                    ? byUnit
+                    : byPort;
+        }
+        List<String> urls = ConfiguredMember.read(host, unit)
+                .map(ConfiguredMember::peerUrls)
+                .orElse(List.of());
+        if (urls.isEmpty() && MemberSockets.proveNoPeers(host, unit)) {
+            return new PeerCensus(List.of(), List.of(), List.of());
+        }
+        PeerCensus byUnit = ofPlay(host, connections);
+        if (urls.size() >= byUnit.size()) { // the play lacks a host for a configured peer
+            return of(urls, Parallel.all(urls, url -> port(host, url)));
+        }
+        return byUnit.size() > 1 ? byUnit : new PeerCensus(List.of(), List.of(), List.of(), false);
+    }
+
+    private static PeerCensus ofPlay(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
         List<HostAccess> others = host.partitionHosts().stream()
                 .filter(other -> !other.name().equals(host.name()))
                 .toList();
-        PeerCensus byUnit = of(
+        return of(
                 others.stream().map(HostAccess::name).toList(),
                 Parallel.all(others, other -> unit(other, connections.of(other).unit())));
-        List<String> urls = ConfiguredMember.read(host, connections.of(host).unit())
-                .map(ConfiguredMember::peerUrls)
-                .orElse(List.of());
-        if (urls.size() < byUnit.size()) { // the play has a host for every configured peer
-            return byUnit;
+    }
+
+    private static PeerCensus ofVoters(HostAccess host, List<ListedMember> peers) throws Failure, InterruptedException {
+        List<ListedMember> voters =
+                peers.stream().filter(peer -> !peer.learner()).toList();
+        return of(
+                voters.stream()
+                        .map(voter -> voter.name().isEmpty() ? MemberStatus.hex(voter.id()) : voter.name())
+                        .toList(),
+                Parallel.all(voters, voter -> anyPort(host, voter.peerUrls())));
+    }
+
+    private static Presence anyPort(HostAccess from, List<String> urls) throws InterruptedException {
+        Presence presence = Presence.UNKNOWN;
+        for (int i = 0; i < urls.size() && presence != Presence.ACTIVE; i++) {
+            presence = port(from, urls.get(i));
         }
-        return of(urls, Parallel.all(urls, url -> port(host, url)));
+        return presence;
     }
 
     private static PeerCensus of(List<String> names, List<Presence> presence) {

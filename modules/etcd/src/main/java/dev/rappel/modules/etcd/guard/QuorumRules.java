@@ -102,6 +102,20 @@ final class QuorumRules {
         List<String> missing = Stream.concat(peers.stopped().stream(), peers.unknown().stream())
                 .toList();
         String help = remedy + "; " + OVERRIDE;
+        if (!peers.identified()) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.UNKNOWN_STATE,
+                    cannotQuery + ", and cannot identify the other members",
+                    remedy + ", or include the hosts of all members in the play; " + OVERRIDE,
+                    seen);
+        }
+        if (peers.size() == 1) {
+            return new GuardVerdict.Allowed(
+                    seen,
+                    true,
+                    List.of(cannotQuery + ": the member has no peers, so the cluster is unavailable while it is down; "
+                            + remedy));
+        }
         if (missing.size() > situation.started().size()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.PEERS_UNHEALTHY,

@@ -266,11 +266,7 @@ public final class PeerConnections {
         boolean usesTls = outgoing.stream()
                 .flatMap(link -> peerUrls(state, link.to()).stream())
                 .anyMatch(url -> url.startsWith("https:"));
-        Optional<PeerTlsFiles> files =
-                usesTls ? PeerTlsFiles.of(caller, connections.of(caller).unit()) : Optional.empty();
-        TlsSettings tls = files.isPresent()
-                ? load(caller, files.get())
-                : TlsSettings.of(List.of(), List.of(), Optional.empty(), false);
+        TlsSettings tls = tlsSettings(caller, connections.of(caller).unit(), usesTls);
         return Parallel.all(outgoing, link -> probeLink(caller, link, tls)).stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -296,6 +292,14 @@ public final class PeerConnections {
             }
         }
         return Optional.of(new Outcome(link, problem, refused));
+    }
+
+    /** Returns the settings with which the unit's member connects to its peers. */
+    static TlsSettings tlsSettings(HostAccess host, String unit, boolean usesTls) throws Failure, InterruptedException {
+        Optional<PeerTlsFiles> files = usesTls ? PeerTlsFiles.of(host, unit) : Optional.empty();
+        return files.isPresent()
+                ? load(host, files.get())
+                : TlsSettings.of(List.of(), List.of(), Optional.empty(), false);
     }
 
     private static TlsSettings load(HostAccess host, PeerTlsFiles files) throws Failure, InterruptedException {

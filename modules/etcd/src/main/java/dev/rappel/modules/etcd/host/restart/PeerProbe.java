@@ -9,14 +9,17 @@ import dev.rappel.modules.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 
 /** Opens a new connection to a peer URL and requests {@code /version}, as etcd's members do. */
 final class PeerProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     /**
      * The result for a connection that is closed after the handshake. etcd checks the client's address and the CRL at
@@ -64,6 +67,36 @@ final class PeerProbe {
         try {
             Result result = url.tls() ? overTls(raw, url, tls) : request(raw, url, new NoAnswer("connection closed"));
             return timedOut.get() ? new NoAnswer("no answer within " + DurationText.print(TIMEOUT)) : result;
+        } finally {
+            watchdog.interrupt();
+            close(raw);
+        }
+    }
+
+    /** Returns the body of the response to a GET request; empty unless the status is 200. */
+    static Optional<String> get(HostAccess from, Endpoint.Url url, TlsSettings tls, String path)
+            throws Failure, InterruptedException {
+        ByteChannel raw;
+        try {
+            raw = from.connect(url.host(), url.port(), TIMEOUT);
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+        Thread watchdog = Thread.ofVirtual().start(() -> closeAfterTimeout(raw, new AtomicBoolean()));
+        try (ByteChannel channel = url.tls() ? tls.over(raw, url.host(), url.port()) : raw) {
+            // With HTTP/1.0 the body is not chunked, and ends with the connection.
+            channel.write(StandardCharsets.ISO_8859_1.encode("GET " + path + " HTTP/1.0\r\n\r\n"));
+            String[] response = new String(
+                            Channels.newInputStream(channel).readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8)
+                    .split("\r\n\r\n", 2);
+            return response.length == 2 && response[0].matches("(?s)HTTP/1\\.. 200.*")
+                    ? Optional.of(response[1])
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
         } finally {
             watchdog.interrupt();
             close(raw);

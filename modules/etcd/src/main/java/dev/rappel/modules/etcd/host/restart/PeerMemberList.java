@@ -1,0 +1,69 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.PeerListener;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.tls.TlsSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the member list from a member's own peer port, which needs neither client credentials nor a quorum
+ * (server/etcdserver/api/etcdhttp/peer.go).
+ */
+public final class PeerMemberList {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private PeerMemberList() {}
+
+    /** Returns the other members of the cluster; empty if the list cannot be read. */
+    public static Optional<List<ListedMember>> peersOf(HostAccess host, String unit)
+            throws Failure, InterruptedException {
+        try {
+            PeerListener listener = PeerListener.of(host, unit);
+            TlsSettings tls = PeerConnections.tlsSettings(
+                    host, unit, listener.urls().stream().anyMatch(Endpoint.Url::tls));
+            for (Endpoint.Url url : listener.urls()) {
+                List<ListedMember> members = PeerProbe.get(host, url, tls, "/members")
+                        .map(PeerMemberList::parse)
+                        .orElse(List.of());
+                List<ListedMember> peers = members.stream()
+                        .filter(member -> !member.name().equals(listener.name()))
+                        .toList();
+                if (peers.size() == members.size() - 1) {
+                    return Optional.of(peers);
+                }
+            }
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<ListedMember> parse(String body) {
+        List<ListedMember> members = new ArrayList<>();
+        try {
+            for (JsonNode member : JSON.readTree(body)) {
+                List<String> urls = new ArrayList<>();
+                member.path("peerURLs").forEach(url -> urls.add(url.asText()));
+                members.add(new ListedMember(
+                        member.path("id").bigIntegerValue().longValue(),
+                        member.path("name").asText(),
+                        urls,
+                        List.of(),
+                        member.path("isLearner").asBoolean()));
+            }
+        } catch (JsonProcessingException e) {
+            return List.of();
+        }
+        return members;
+    }
+}
