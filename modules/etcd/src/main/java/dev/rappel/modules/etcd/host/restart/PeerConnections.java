@@ -16,11 +16,13 @@ import dev.rappel.modules.tls.PemReader;
 import dev.rappel.modules.tls.TlsSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,11 +57,12 @@ public final class PeerConnections {
     private final ClusterState state;
     private final List<Link> links;
 
-    /** Whether any probe failed while the connections to verify were being selected. */
-    private final boolean sawFailure;
+    /** The probes that ran while the connections to verify were being selected. */
+    private final List<Outcome> probed;
 
-    private PeerConnections(MemberAccessByHost connections, ClusterState state, List<Link> links, boolean sawFailure) {
-        this.sawFailure = sawFailure;
+    private PeerConnections(
+            MemberAccessByHost connections, ClusterState state, List<Link> links, List<Outcome> probed) {
+        this.probed = probed;
         this.connections = connections;
         this.state = state;
         this.links = links;
@@ -84,7 +87,7 @@ public final class PeerConnections {
                 links.add(new Link(self, self));
             }
         });
-        return new PeerConnections(connections, state, links, false);
+        return new PeerConnections(connections, state, links, List.of());
     }
 
     /**
@@ -102,33 +105,35 @@ public final class PeerConnections {
                         .filter(outcome -> outcome.problem().isEmpty())
                         .map(Outcome::link)
                         .toList(),
-                !broken(outcomes).isEmpty());
+                outcomes);
     }
 
     /**
-     * Like {@link #working}, but includes connections that fail only because the member's certificate was replaced
-     * after it started. The established connections still work, but a restart would close them.
+     * Like {@link #working}, but includes the broken connections that the restart must repair: those that isolate the
+     * member, and those that fail only because its certificate was replaced after it started. The established
+     * connections still work, but a restart would close them.
      */
     public static PeerConnections beforeRestart(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
-        PeerConnections all = all(host, connections, state);
-        List<Outcome> outcomes = all.probe(host, all.links);
-        Optional<Long> self =
-                state.on(host.name()).map(report -> report.status().id());
-        Predicate<Outcome> ownCertificate =
-                outcome -> outcome.link().from() != outcome.link().to()
-                        && outcome.refusedMember().equals(self);
-        boolean replaced = outcomes.stream().anyMatch(ownCertificate)
+        PeerConnections working = working(host, connections, state);
+        if (broken(working.probed).isEmpty()) {
+            return working;
+        }
+        long self = state.on(host.name()).orElseThrow().status().id();
+        List<Outcome> mesh = working.mesh(host);
+        Set<Link> links = new LinkedHashSet<>(working.links);
+        links.addAll(PeerIsolation.linksToRepair(self, mesh));
+        List<Link> ownCertificate = working.probed.stream()
+                .filter(outcome -> outcome.refusedMember().equals(Optional.of(self)))
+                .map(Outcome::link)
+                .filter(link -> link.from() != link.to())
+                .toList();
+        if (!ownCertificate.isEmpty()
                 && PeerTlsFiles.isCertificateNewerThanProcess(
-                        host, connections.of(host).unit());
-        return new PeerConnections(
-                connections,
-                state,
-                outcomes.stream()
-                        .filter(outcome -> outcome.problem().isEmpty() || (replaced && ownCertificate.test(outcome)))
-                        .map(Outcome::link)
-                        .toList(),
-                !broken(outcomes).isEmpty());
+                        host, connections.of(host).unit())) {
+            links.addAll(ownCertificate);
+        }
+        return new PeerConnections(connections, state, List.copyOf(links), mesh);
     }
 
     /** Returns one problem for each {@linkplain PeerIsolation isolated} voter of the cluster. */
@@ -156,12 +161,12 @@ public final class PeerConnections {
     }
 
     /**
-     * Returns the isolated members by ID. Skips further probes if none has failed so far, because an isolated member
-     * has a broken connection with every peer.
+     * Returns the outcomes of all connections between healthy members, probing only those not probed yet. Returns none
+     * if no probe has failed so far, because an isolated member has a broken connection with every peer.
      */
-    private Map<Long, ClusterProblem> isolated(HostAccess host) throws Failure, InterruptedException {
-        if (!sawFailure) {
-            return Map.of();
+    private List<Outcome> mesh(HostAccess host) throws Failure, InterruptedException {
+        if (broken(probed).isEmpty()) {
+            return List.of();
         }
         List<Long> healthy = state.listed().stream()
                 .map(ListedMember::id)
@@ -174,7 +179,18 @@ public final class PeerConnections {
                 .flatMap(from -> healthy.stream().map(to -> new Link(from, to)))
                 .filter(link -> link.from() != link.to() || callers.size() == 1)
                 .toList();
-        List<Outcome> outcomes = probe(host, mesh);
+        Map<Link, Outcome> outcomes = new HashMap<>();
+        probed.forEach(outcome -> outcomes.put(outcome.link(), outcome));
+        probe(host, mesh.stream().filter(link -> !outcomes.containsKey(link)).toList())
+                .forEach(outcome -> outcomes.put(outcome.link(), outcome));
+        return mesh.stream()
+                .flatMap(link -> Stream.ofNullable(outcomes.get(link)))
+                .toList();
+    }
+
+    /** Returns the isolated members by ID. */
+    private Map<Long, ClusterProblem> isolated(HostAccess host) throws Failure, InterruptedException {
+        List<Outcome> outcomes = mesh(host);
         Map<Long, ClusterProblem> isolated = new LinkedHashMap<>();
         for (ListedMember voter : state.voters()) {
             List<Outcome> evidence = PeerIsolation.evidence(voter.id(), outcomes);

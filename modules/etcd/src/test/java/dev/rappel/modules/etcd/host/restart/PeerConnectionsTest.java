@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -45,6 +46,7 @@ final class PeerConnectionsTest {
     private final ServerSocket third = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
     private final Set<String> cannotCall = ConcurrentHashMap.newKeySet();
     private final Set<ServerSocket> refusing = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger probes = new AtomicInteger();
     private final HostAccess host = host("h1", List.of(host("h2", List.of()), host("h3", List.of())));
 
     PeerConnectionsTest() throws IOException {}
@@ -236,6 +238,7 @@ final class PeerConnectionsTest {
 
             @Override
             public ByteChannel connect(String address, int port, Duration deadline) throws Failure {
+                probes.incrementAndGet();
                 if (cannotCall.contains(name)) {
                     throw Failure.of(Failure.Kind.FAILED, "cannot connect").why("no route");
                 }
@@ -245,5 +248,38 @@ final class PeerConnectionsTest {
             @Override
             public void pause(Duration time) {}
         };
+    }
+
+    @Test
+    void a_restart_must_repair_an_isolated_member() throws Exception {
+        refusing.addAll(List.of(first, second));
+        PeerConnections peers = PeerConnections.beforeRestart(host, MemberAccess.DEFAULTS, state(3));
+        assertThatExceptionOfType(Failure.class)
+                .isThrownBy(() -> peers.verify(host, Duration.ZERO, () -> state(3)))
+                .satisfies(failure -> assertThat(failure.why()).isEqualTo("h2 → h1: connection closed"));
+        refusing.remove(first);
+        assertThatCode(() -> peers.verify(host, Duration.ZERO, () -> state(3))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void a_restart_need_not_repair_probes_that_prove_nothing() throws Exception {
+        refusing.add(first);
+        HostAccess alone = host("h1", List.of());
+        assertThatCode(() -> PeerConnections.beforeRestart(alone, MemberAccess.DEFAULTS, state(3))
+                        .verify(alone, Duration.ZERO, () -> state(3)))
+                .doesNotThrowAnyException();
+        refusing.addAll(List.of(second, third));
+        assertThatCode(() -> PeerConnections.beforeRestart(host, MemberAccess.DEFAULTS, state(3))
+                        .verify(host, Duration.ZERO, () -> state(3)))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void each_connection_is_probed_once_before_a_restart() throws Exception {
+        refusing.add(second);
+        assertThat(PeerConnections.beforeRestart(host, MemberAccess.DEFAULTS, state(3))
+                        .isolatedPeers(host))
+                .hasSize(1);
+        assertThat(probes).hasValue(6);
     }
 }
