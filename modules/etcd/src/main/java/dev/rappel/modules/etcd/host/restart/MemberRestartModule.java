@@ -272,6 +272,10 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         Step watch = PlannedMemberStart.of(act).supervisor().watch(act.subject());
         awaitServing(host, act, call.args(), () -> run(host, act, watch));
         requireNoNewAlarm(host, call, known);
+        if (act.startsService()) { // the service guard verifies a restart
+            PeerConnections.afterStart(host, connections(call), ClusterSurvey.of(host, connections(call)))
+                    .verify(host, call.args().quorumTimeout().orElse(RestartGuard.DEFAULT_QUORUM_TIMEOUT));
+        }
         return ModuleCall.nothing();
     }
 

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PeerTlsFiles;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.tls.PemReader;
 import dev.rappel.modules.tls.TlsSettings;
 import java.time.Duration;
@@ -134,6 +135,33 @@ public final class PeerConnections {
             links.addAll(ownCertificate);
         }
         return new PeerConnections(connections, state, List.copyOf(links), mesh);
+    }
+
+    /**
+     * Returns the connections that isolate a voter that has just been started, for which there is no earlier state to
+     * compare with. Returns none if the cluster needs its vote, because a failed start is rolled back by a stop.
+     */
+    static PeerConnections afterStart(HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        Optional<Long> voter = state.on(host.name())
+                .map(MemberReport.Answered::status)
+                .filter(status -> !status.learner())
+                .map(MemberStatus::id);
+        List<Link> links = List.of();
+        if (voter.isPresent()) {
+            long self = voter.get();
+            List<Outcome> mesh = working(host, connections, state).mesh(host);
+            long others = state.voters().stream()
+                    .map(ListedMember::id)
+                    .filter(id -> id != self
+                            && isHealthy(state, id)
+                            && PeerIsolation.evidence(id, mesh).isEmpty())
+                    .count();
+            if (others > state.voters().size() / 2) {
+                links = PeerIsolation.linksToRepair(self, mesh);
+            }
+        }
+        return new PeerConnections(connections, state, links, List.of());
     }
 
     /** Returns one problem for each {@linkplain PeerIsolation isolated} voter of the cluster. */

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 public record RestartGuard(
         Duration quorumTimeout, Optional<VersionNumber> next, Predicate<MemberAlarm> toleratedAlarms) {
     /** Long enough that a brief disk stall on a peer does not abort a rolling restart. */
-    private static final Duration DEFAULT_QUORUM_TIMEOUT = Duration.ofSeconds(20);
+    static final Duration DEFAULT_QUORUM_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 

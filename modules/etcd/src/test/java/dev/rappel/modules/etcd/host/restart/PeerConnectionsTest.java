@@ -282,4 +282,20 @@ final class PeerConnectionsTest {
                 .hasSize(1);
         assertThat(probes).hasValue(6);
     }
+
+    @Test
+    void a_started_member_must_not_be_isolated_unless_the_cluster_needs_its_vote() throws Exception {
+        verifyStart(state(3));
+        refusing.add(first);
+        assertThatExceptionOfType(Failure.class)
+                .isThrownBy(() -> verifyStart(state(3)))
+                .satisfies(failure -> assertThat(failure.why()).startsWith("h2 → h1, h3 → h1"));
+        assertThatCode(() -> verifyStart(state(2))).doesNotThrowAnyException();
+        refusing.add(second);
+        assertThatCode(() -> verifyStart(state(3))).doesNotThrowAnyException();
+    }
+
+    private void verifyStart(ClusterState state) throws Exception {
+        PeerConnections.afterStart(host, MemberAccess.DEFAULTS, state).verify(host, Duration.ZERO, () -> state);
+    }
 }
