@@ -44,7 +44,17 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                     host -> new CommandState(new Need.Yes(), Optional.of(run(host, CommandScript.run(call)))));
         }
         Optional<Ran> ran = call.done().map(CommandResultFormat::read);
-        if (!args.conditional() && args.chdir().isEmpty()) {
+        boolean unconditional = !args.conditional() && args.chdir().isEmpty();
+        if (ran.isEmpty() && args.disrupts().isPresent() && !args.disruptsHost()) {
+            String unit = UnitName.withType(args.disrupts().get());
+            return new ObservationMethod.Direct<>(host -> {
+                Need need =
+                        unconditional ? new Need.Yes() : CommandScript.read(args, host.run(CommandScript.needed(call)));
+                boolean missing = need instanceof Need.Yes && DisruptedUnitCheck.isMissingEverywhere(host, unit);
+                return new CommandState(missing ? new Need.MissingUnit(unit) : need, ran);
+            });
+        }
+        if (unconditional) {
             return new ObservationMethod.Known<>(new CommandState(new Need.Yes(), ran));
         }
         return new ObservationMethod.Scripted<>(
@@ -127,6 +137,13 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                 new Change.Blocked<>(
                         "the working directory " + folder + " does not exist",
                         "create it first, or correct `chdir`",
+                        Change.Lifted.BY_ACTS);
+            case Need.MissingUnit(String unit) ->
+                new Change.Blocked<>(
+                        "`disrupts` names " + unit
+                                + ", which exists on no host of the play, so nothing would be guarded",
+                        "correct the name; if the command interrupts something that is not a unit, use `disrupts:"
+                                + " host`",
                         Change.Lifted.BY_ACTS);
             case Need.Yes _ -> {
                 Act act = Act.quiet(

@@ -19,6 +19,9 @@ public record CommandState(Need need, Optional<Ran> ran) {
 
         /** The working directory does not exist. */
         record MissingDirectory(String folder) implements Need {}
+
+        /** The command must run, but the unit named in {@code disrupts} does not exist. */
+        record MissingUnit(String unit) implements Need {}
     }
 
     /**

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
@@ -16,6 +18,7 @@ import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -181,7 +184,8 @@ class CommandsHereTest {
     }
 
     private List<Disruption> disruptions(String yaml) throws Exception {
-        Change.Some<CommandState> change = (Change.Some<CommandState>) Rounds.diff(host, command, call(yaml));
+        Change.Some<CommandState> change =
+                (Change.Some<CommandState>) Rounds.diff(withSystemctl("return 1"), command, call(yaml));
         return change.acts().getFirst().effects(Disruption.class).toList();
     }
 
@@ -205,5 +209,51 @@ class CommandsHereTest {
                         command,
                         call("{cmd: 'false', unless: 'locale charmap | grep UTF-8', environment: {LANG: C.UTF-8}}")))
                 .isInstanceOf(Change.None.class);
+    }
+
+    @Test
+    void a_disrupted_unit_must_exist_on_some_host_of_the_play() throws Exception {
+        String missing = "echo LoadState=not-found; echo ActiveState=inactive";
+        ModuleCall<CommandArguments> call = call("{cmd: 'true', disrupts: ectd}");
+
+        assertThat(Rounds.diff(withSystemctl(missing, withSystemctl(missing)), command, call))
+                .isInstanceOfSatisfying(Change.Blocked.class, blocked -> {
+                    assertThat(blocked.why()).contains("ectd.service");
+                    assertThat(blocked.lifted()).isEqualTo(Change.Lifted.BY_ACTS);
+                });
+        assertThat(Rounds.diff(withSystemctl(missing, withSystemctl("echo LoadState=loaded")), command, call))
+                .isInstanceOf(Change.Some.class);
+        assertThat(Rounds.diff(withSystemctl(missing), command, call("{cmd: 'true', disrupts: ectd, creates: HERE}")))
+                .isInstanceOf(Change.None.class);
+
+        Files.createFile(folder.resolve("ectd.yaml"));
+        assertThat(Rounds.diff(withSystemctl(missing), command, call))
+                .as("a static pod")
+                .isInstanceOf(Change.Some.class);
+    }
+
+    /** Returns a host whose {@code systemctl} runs the given code, and whose static pods are in the test's directory. */
+    private HostAccess withSystemctl(String code, HostAccess... others) {
+        return new LocalHost() {
+            @Override
+            public String name() {
+                return "host with " + others.length + " others";
+            }
+
+            @Override
+            public List<HostAccess> partitionHosts() {
+                return Stream.concat(Stream.of(this), Stream.of(others)).toList();
+            }
+
+            @Override
+            public ScriptResult run(Script script) throws InterruptedException {
+                return super.run(new Script(
+                        "systemctl() { " + code + "; }\n"
+                                + script.text().replace("/etc/kubernetes/manifests", folder.toString()),
+                        script.parameters(),
+                        script.environment(),
+                        script.deadline()));
+            }
+        };
     }
 }
