@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusal the error if the member responds but rejects reads, in which case it also rejects a leadership
  *     transfer
  * @param cluster the cluster ID; empty if no member could be queried
- * @param crashes detects a crash loop during startup; empty if the member is not run by systemd
+ * @param crashes detects a crash loop during startup; empty if the member is run by neither systemd nor a kubelet
  * @param peers the peer connections that worked right before the interruption
  */
 record GuardedMember(
@@ -92,9 +92,9 @@ record GuardedMember(
                     state.answered().stream()
                             .map(answered -> answered.status().cluster())
                             .findFirst(),
-                    member.kind() == HostMembers.Kind.UNIT
-                            ? Optional.of(new CrashLoopWatch(member.unit()))
-                            : Optional.empty(),
+                    member.kind() == HostMembers.Kind.OTHER
+                            ? Optional.empty()
+                            : Optional.of(new CrashLoopWatch(member.unit(), member.kind() == HostMembers.Kind.POD)),
                     new AtomicReference<>());
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {

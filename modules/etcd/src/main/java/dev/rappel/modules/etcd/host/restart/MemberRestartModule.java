@@ -37,7 +37,7 @@ import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.RollbackCompatibilityCheck;
-import dev.rappel.modules.etcd.host.member.SystemdUnit;
+import dev.rappel.modules.etcd.host.member.StaticPod;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
@@ -299,12 +299,9 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     static void awaitService(
             HostAccess host, ModuleCall<MemberRestartArguments> call, Act act, Predicate<MemberAlarm> known)
             throws Failure, InterruptedException {
-        CrashLoopWatch crashes = new CrashLoopWatch(call.args().access().unit());
-        awaitServing(
-                host,
-                act,
-                call.args(),
-                PlannedMemberStart.of(act).supervisor() instanceof SystemdUnit ? () -> crashes.check(host) : () -> {});
+        CrashLoopWatch crashes = new CrashLoopWatch(
+                call.args().access().unit(), PlannedMemberStart.of(act).supervisor() instanceof StaticPod);
+        awaitServing(host, act, call.args(), () -> crashes.check(host));
         requireNoNewAlarm(host, call, known);
     }
 

@@ -3,10 +3,17 @@ package dev.rappel.modules.etcd.host.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.UnitHere;
+import dev.rappel.testkit.LocalHost;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class CrashLoopWatchTest {
     private static final String JOURNAL = "journalctl() { echo 'panic: no such device'; }";
-    private final CrashLoopWatch watch = new CrashLoopWatch("etcd");
+    private final CrashLoopWatch watch = new CrashLoopWatch("etcd", false);
 
     @Test
     void the_third_crash_is_reported_with_the_log(@TempDir Path directory) throws Exception {
@@ -44,5 +51,38 @@ final class CrashLoopWatchTest {
                     .isThrownBy(() -> watch.check(host))
                     .satisfies(failure -> assertThat(failure.why()).contains("does not restart it", "no such device"));
         }
+    }
+
+    @Test
+    void the_third_crash_of_a_static_pod_is_reported_with_its_log(@TempDir Path directory) throws Exception {
+        HostAccess host = new LocalHost() {
+            @Override
+            public ScriptResult run(Script script) throws InterruptedException {
+                String text = script.text()
+                        .replace("/var/log/pods", directory.toString())
+                        .replace("/proc/", directory + "/proc/");
+                return super.run(new Script(
+                        "systemctl() { echo running; }\n" + text,
+                        script.parameters(),
+                        script.environment(),
+                        script.deadline()));
+            }
+        };
+        CrashLoopWatch pod = new CrashLoopWatch("etcd", true);
+        Path logs = Files.createDirectories(directory.resolve("kube-system_etcd-node_0a/etcd"));
+        for (int start : List.of(7, 7, 8, 9)) { // 7 ended with the reboot
+            writeLog(logs, start);
+            pod.check(host);
+        }
+        writeLog(logs, 10);
+        assertThatExceptionOfType(Failure.class)
+                .isThrownBy(() -> pod.check(host))
+                .satisfies(failure -> assertThat(failure.why()).isEqualTo("it keeps crashing: panic: start 10"));
+    }
+
+    private static void writeLog(Path logs, int start) throws IOException {
+        Path file = Files.writeString(
+                logs.resolve(start + ".log"), "2026-01-01T00:00:00Z stderr F panic: start " + start + "\n");
+        Files.setLastModifiedTime(file, FileTime.from(Instant.ofEpochSecond(start)));
     }
 }
