@@ -71,8 +71,7 @@ final class MemberReturnIT {
         Path restart = play(roll, "systemd: {name: etcd, state: restarted}");
         Path health = play(roll, "etcd.health: {timeout: 1s}");
 
-        assertThat(run(roll, 4, restart, "-l", "etcd2,etcd3", "-e", "etcd_quorum_timeout=2s")
-                        .replaceAll("\\s+", " "))
+        assertThat(run(roll, 4, restart, "-l", "etcd2,etcd3", "-e", "etcd_quorum_timeout=2s"))
                 .contains("etcd2 → etcd1", "-l etcd1");
         assertThat(roll.processes()).isEqualTo(before);
         LocalCommand.Result checked = roll.rappel("run", health, "-y");
@@ -142,6 +141,93 @@ final class MemberReturnIT {
         }
     }
 
+    @Test
+    void unknown_peers_an_isolated_member_and_a_container_stop_the_run() throws Exception {
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        roll.lead("etcd2");
+
+        assertThat(run(roll, 4, play(roll, "command: {cmd: 'true', disrupts: ectd}")))
+                .contains("ectd.service");
+        peersAreListedByThePeerPort(roll);
+        anIsolatedMemberIsNotBack(roll);
+        try {
+            aContainerIsGuarded(roll);
+        } finally {
+            for (String host : roll.hosts()) {
+                roll.host(host)
+                        .exec("systemctl stop etcd-member docker; cd /run/systemd/system; rm etcd-member.service"
+                                + " docker.service; systemctl daemon-reload");
+            }
+        }
+    }
+
+    private static void peersAreListedByThePeerPort(TestRoll roll) throws Exception {
+        Path restart = play(roll, "systemd: {name: etcd, state: restarted}");
+        String[] blind = {"-l", "etcd1", "-e", "etcd_client_cacert=" + restart}; // not a certificate
+        on(roll, "sed -i /^ETCD_INITIAL_CLUSTER=/d /etc/etcd.env && systemctl restart etcd");
+
+        assertThat(run(roll, 0, restart, blind)).contains("cannot query etcd");
+        roll.host("etcd3").exec("systemctl stop etcd");
+        assertThat(run(roll, 4, restart, blind)).contains("not running: etcd3");
+        roll.host("etcd3").exec("systemctl start etcd");
+    }
+
+    private static void anIsolatedMemberIsNotBack(TestRoll roll) throws Exception {
+        Path restart = play(roll, "systemd: {name: etcd, state: restarted}");
+        Path start = play(roll, "etcd.start: {}");
+        Map<String, String> before = roll.processes();
+        String refusePeers = "echo ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem >> /etc/etcd.env";
+        on(roll, refusePeers + " && systemctl restart etcd");
+
+        assertThat(run(roll, 8, restart, "-e", "etcd_quorum_timeout=2s")).contains("cannot open new connections");
+        // The plan must not see the option, or it would block the start.
+        on(roll, """
+            systemctl stop etcd && sed -i /CRL/d /etc/etcd.env && mkdir -p /etc/systemd/system/etcd.service.d
+            printf '[Service]\\nExecStartPre=+/bin/sh -c "%s"\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
+            systemctl daemon-reload
+            """.formatted(refusePeers));
+        assertThat(run(roll, 8, start, "-e", "etcd_quorum_timeout=2s")).contains("cannot open new connections");
+
+        on(
+                roll,
+                "sed -i /CRL/d /etc/etcd.env; rm /etc/systemd/system/etcd.service.d/zz-test.conf; systemctl"
+                        + " daemon-reload");
+        run(roll, 0, start);
+        assertThat(roll.processes())
+                .containsEntry("etcd2", before.get("etcd2"))
+                .containsEntry("etcd3", before.get("etcd3"));
+    }
+
+    /** Moves each member into a scope like Docker's, started by a unit that is not {@code etcd_unit}. */
+    private static void aContainerIsGuarded(TestRoll roll) throws Exception {
+        for (String host : roll.hosts()) {
+            assertThat(roll.host(host).exec("""
+                cd /run/systemd/system
+                printf '[Service]\\nExecStart=/bin/sleep infinity\\n' > docker.service
+                cat > etcd-member.service <<X
+                [Service]
+                EnvironmentFile=/etc/etcd.env
+                ExecStart=/bin/sh -c 'systemd-run --scope --unit docker-0a $(command -v etcd); true'
+                ExecStop=/bin/systemctl kill -s KILL docker-0a.scope
+                X
+                systemctl daemon-reload && systemctl stop etcd && systemctl start docker etcd-member
+                """).ok()).isTrue();
+        }
+        for (String unit : List.of("docker", "etcd-member")) {
+            Path parallel = roll.written(
+                    "parallel.yml",
+                    "[{hosts: etcd, become: true, tasks: [systemd: {name: " + unit + ", state: restarted}]}]");
+            assertThat(run(roll, 4, parallel)).contains("cannot protect the quorum");
+        }
+        Path serial = play(roll, "systemd: {name: docker, state: restarted}");
+        run(roll, 0, serial);
+        assertThat(run(roll, 4, serial, "-l", "etcd1")).contains("cannot identify the other members");
+        roll.host("etcd2").exec("systemctl stop etcd-member");
+        roll.host("etcd3").exec("systemctl stop etcd-member");
+        assertThat(run(roll, 0, serial, "-l", "etcd1")).contains("has no peers");
+    }
+
     private static Path play(TestRoll roll, String task) throws Exception {
         return roll.written(
                 task.substring(0, task.indexOf(':')) + ".yml",
@@ -160,6 +246,6 @@ final class MemberReturnIT {
                 playbook,
                 Stream.concat(Stream.of("-y"), Stream.of(arguments)).toArray(String[]::new));
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(exitCode);
-        return result.out() + result.err();
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 }
