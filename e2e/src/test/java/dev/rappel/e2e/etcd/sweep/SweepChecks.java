@@ -135,8 +135,15 @@ final class SweepChecks {
         if (!scenario.has(Trait.REPEATS)) {
             List<String> plan = new ArrayList<>(List.of("plan", "--detailed-exitcode", "--no-save"));
             plan.addAll(run.subList(1, run.size()));
-            int exit = operator.run(plan).exit();
-            verify("second plan", () -> assertThat(exit).as("exit code").isZero());
+            Outcome outcome = operator.run(plan);
+            List<String> subjects = outcome.events().stream()
+                    .flatMap(event -> event.findValuesAsText("subject").stream())
+                    .toList();
+            verify(
+                    "second plan",
+                    () -> assertThat(outcome.exit())
+                            .as("exit code, with acts on %s", subjects)
+                            .isZero());
         }
     }
 

@@ -26,9 +26,9 @@ record SweepPoint(String event, String act, int host) {
         private final Map<String, List<String>> hostsByAct = new HashMap<>();
 
         SweepPoint pointOf(JsonNode event) {
-            String act = "%d.%d.%d %s%s [%s]: %s"
+            // Without the play: a file that is imported once per step runs in the first of them after a kill.
+            String act = "%d.%d %s%s [%s]: %s"
                     .formatted(
-                            event.path("play").asInt(),
                             event.path("task").asInt(),
                             event.path("turn").asInt(),
                             event.path("title").asText(),
