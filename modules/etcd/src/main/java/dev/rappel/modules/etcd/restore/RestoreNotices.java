@@ -92,22 +92,13 @@ final class RestoreNotices {
     }
 
     private void revisions() {
-        long bump = cluster.bumpRevision();
-        if (bump == 0) {
+        if (cluster.bumpRevision() == 0) {
             add(
                     "caches",
                     "this etcd is too old to raise the revision, so it goes backwards: restart clients that keep a"
                             + " cache, such as kube-apiserver and controllers, afterwards");
-        } else if (cluster.currentRevision().isEmpty()) {
-            add(
-                    "revisions",
-                    "no member's data shows the last revision, so revisions continue at the Unix time in microseconds;"
-                            + " watchers start over");
         } else {
-            add(
-                    "revisions",
-                    "continue at %d; watchers start over"
-                            .formatted(snapshot.backend().lastKeyRevision() + bump));
+            add("revisions", "continue above all earlier ones, at the Unix time in microseconds; watchers start over");
         }
     }
 

@@ -13,18 +13,19 @@ final class RevisionBump {
     private RevisionBump() {}
 
     /**
-     * Returns a multiple of {@link #STEP} that raises the revision at least half a step above the highest known
-     * revision. The rounding keeps the result stable while the cluster accepts writes.
+     * Returns the bump that raises the revision to the Unix time in microseconds, which grows faster than any revision
+     * counter. The hosts' data cannot replace the clock: an earlier restore, on other hosts or with data that is since
+     * lost, may have served higher revisions.
      *
-     * <p>If no member has data left, an earlier restore may have raised the revision by any amount. The revision then
-     * continues at the Unix time in microseconds, which grows faster than any revision counter.
+     * <p>If a known revision is ahead of the clock, the bump is a multiple of {@link #STEP} that ends at least half a
+     * step above it. That margin is not added otherwise, because the next restore's clock would fall short of it.
      *
      * @param current the highest revision of the members; empty if none is known
      */
     static long of(SnapshotSummary snapshot, OptionalLong current, Instant now) {
         long base = snapshot.backend().lastKeyRevision();
-        long gap = Math.max(snapshot.revision(), current.orElse(0)) - base;
-        long bump = STEP * (1 + (gap + STEP / 2) / STEP);
-        return current.isPresent() ? bump : Math.max(bump, ChronoUnit.MICROS.between(Instant.EPOCH, now) - base);
+        long highest = Math.max(snapshot.revision(), current.orElse(0));
+        long clock = ChronoUnit.MICROS.between(Instant.EPOCH, now);
+        return clock > highest ? clock - base : STEP * (1 + (highest - base + STEP / 2) / STEP);
     }
 }

@@ -13,10 +13,27 @@ import org.junit.jupiter.api.Test;
 
 final class RevisionBumpTest {
     @Test
-    void every_restore_ends_above_the_highest_revision_of_any_member() {
-        assertThat(cluster(at("a", 90), at("b", 50)).bumpRevision()).isEqualTo(1_000_000_000);
-        assertThat(cluster(at("a", 90), at("b", 1_000_000_047)).bumpRevision()).isEqualTo(2_000_000_000);
-        assertThat(cluster(at("a", 999_999_999)).bumpRevision()).isEqualTo(2_000_000_000);
+    void a_restore_from_a_survivor_with_old_data_ends_above_the_previous_restore() {
+        long first = revisionAfter(0, at("a", 100));
+        assertThat(revisionAfter(60, at("b", 100))).isGreaterThan(first + 1_000_000);
+        // The member bootstrapped empty and took one write.
+        assertThat(revisionAfter(60, at("a", 2))).isGreaterThan(first + 1_000_000);
+
+        long second = revisionAfter(60, at("a", first + 50));
+        assertThat(second).isGreaterThan(first + 1_000_000);
+        assertThat(revisionAfter(120, at("b", 100))).isGreaterThan(second + 1_000_000);
+    }
+
+    @Test
+    void a_member_that_is_ahead_of_the_clock_decides() {
+        long ahead = revisionAfter(3600, at("a", 100));
+        assertThat(revisionAfter(0, at("a", 90), at("b", ahead))).isGreaterThan(ahead + RevisionBump.STEP / 2);
+    }
+
+    private static long revisionAfter(int seconds, MemberToRestore... hosts) {
+        return 7
+                + RestoredCluster.of(snapshotOf("c1"), List.of(hosts), false, false, NOW.plusSeconds(seconds))
+                        .bumpRevision();
     }
 
     @Test
