@@ -121,9 +121,17 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         return user.isEmpty() ? "root" : user + ":" + member.property("Group");
     }
 
-    /** The restore token of the member's live or staged data; empty if it has no restored data. */
+    /**
+     * The token of the member's latest restore; empty if it has no restored data. Staged data is newer than live data,
+     * which keeps its token forever.
+     */
     Optional<RestoreToken> token() {
-        return token("live").or(() -> token("ready"));
+        return token("ready").or(() -> token("live"));
+    }
+
+    /** Whether the member's live or staged data belongs to this restore. */
+    boolean hasDataOf(RestoreToken token) {
+        return isRestored(token.text()) || isPrepared(token.text());
     }
 
     private Optional<RestoreToken> token(String name) {
@@ -161,9 +169,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     /** Whether a restore has replaced this member's data but not yet that of {@code other}. */
     boolean awaits(MemberToRestore other) {
         if (state.containsKey("replacing")
-                && token("ready")
-                        .filter(ready -> other.isPrepared(ready.text()) || other.isRestored(ready.text()))
-                        .isPresent()) {
+                && token("ready").filter(other::hasDataOf).isPresent()) {
             return true; // its separate WAL directory is replaced already
         }
         return token("live")
@@ -195,9 +201,9 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         return token.equals(state.get("live"));
     }
 
-    /** Whether etcd has run with the restored data. */
-    boolean wasStarted() {
-        return state.containsKey("started");
+    /** Whether etcd has run with the data of this restore. */
+    boolean wasStarted(RestoreToken token) {
+        return isRestored(token.text()) && state.containsKey("started");
     }
 
     /** Whether the restore tool supports {@code --bump-revision}. */
@@ -241,7 +247,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     }
 
     /** Returns why this snapshot cannot be restored on this host. */
-    Optional<ClusterProblem> blocker(SnapshotSummary snapshot) {
+    Optional<ClusterProblem> blocker(SnapshotSummary snapshot, RestoreToken token) {
         long bytes = snapshot.content().size();
         Optional<ClusterProblem> found = blocker();
         if (found.isPresent()) {
@@ -257,7 +263,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                     "install etcd %s there, and change the version once the cluster is back".formatted(other.get()));
         }
         long free = Long.parseLong(state.getOrDefault("free", "0")) * KIB;
-        return token().isEmpty() && free < bytes * COPIES
+        return !hasDataOf(token) && free < bytes * COPIES
                 ? problem(
                         "%s free for its data, but %s needed in addition to the current data"
                                 .formatted(QuantityText.size(free), QuantityText.size(bytes * COPIES)),

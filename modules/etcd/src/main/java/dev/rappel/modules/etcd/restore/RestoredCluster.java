@@ -37,17 +37,20 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
     }
 
     /**
-     * Returns the token of a restore that an earlier run started or finished. A member that has
+     * Returns the token of the latest restore that an earlier run started or finished. A member that has
      * since lost its data must not rejoin that cluster, because it would forget the entries it
      * acknowledged.
      */
     private static Optional<RestoreToken> unfinished(List<MemberToRestore> members, boolean done) {
-        List<RestoreToken> found =
-                members.stream().flatMap(m -> m.token().stream()).distinct().toList();
-        boolean all = members.stream().allMatch(m -> m.token().isPresent());
-        long started = members.stream().filter(MemberToRestore::wasStarted).count();
-        boolean resumable = started == 0 || (all && (done || started < members.size()));
-        return found.size() == 1 && resumable ? Optional.of(found.getFirst()) : Optional.empty();
+        return members.stream()
+                .flatMap(member -> member.token().stream())
+                .reduce((one, other) -> other.isNewerThan(one) ? other : one)
+                .filter(latest -> {
+                    boolean all = members.stream().allMatch(m -> m.hasDataOf(latest));
+                    long started =
+                            members.stream().filter(m -> m.wasStarted(latest)).count();
+                    return started == 0 || (all && (done || started < members.size()));
+                });
     }
 
     private static String initialCluster(List<MemberToRestore> members) {
@@ -66,7 +69,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
 
     /** Returns the problems that prevent resuming an interrupted restore without losing writes. */
     List<ClusterProblem> resumeProblems() {
-        boolean started = members.stream().anyMatch(m -> m.isRestored(token.text()) && m.wasStarted());
+        boolean started = members.stream().anyMatch(m -> m.wasStarted(token));
         List<ClusterProblem> found = new ArrayList<>();
         for (MemberToRestore member : members) {
             if (member.token().filter(other -> other.isNewerThan(token)).isPresent()) {
@@ -74,7 +77,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
                         member.host(),
                         "it has the data of a later restore",
                         "resume that run instead; rappel status lists the runs"));
-            } else if (started && !member.isRestored(token.text()) && !member.isPrepared(token.text())) {
+            } else if (started && !member.hasDataOf(token)) {
                 found.add(new ClusterProblem(
                         member.host(),
                         "the restored cluster has started, and this member has lost its copy of the data",
@@ -132,7 +135,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
 
     List<ClusterProblem> problems() {
         List<ClusterProblem> found = new ArrayList<>();
-        members.forEach(member -> member.blocker(snapshot).ifPresent(found::add));
+        members.forEach(member -> member.blocker(snapshot, token).ifPresent(found::add));
         for (MemberToRestore member : members) {
             if (members.size() > 1 && member.forcesNewCluster()) {
                 found.add(new ClusterProblem(

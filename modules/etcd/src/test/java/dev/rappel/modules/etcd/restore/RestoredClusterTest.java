@@ -41,6 +41,48 @@ final class RestoredClusterTest {
     }
 
     @Test
+    void an_interrupted_second_restore_resumes_with_its_cluster() {
+        String second = later(false, started(a), started(b), started(c));
+        List<MemberToRestore> twoOfThree = List.of(
+                started(a).restored(second),
+                started(b).restored(second),
+                started(c).prepared(second));
+        for (boolean whileServing : List.of(false, true)) {
+            RestoredCluster again = RestoredCluster.of(SNAPSHOT, twoOfThree, true, whileServing, NOW.plusSeconds(120));
+            assertThat(again.token().text()).isEqualTo(second);
+            assertThat(again.lacksMembers()).isTrue();
+        }
+        List<MemberToRestore> oneStaged = List.of(started(a).prepared(second), started(b), started(c));
+        assertThat(RestoredCluster.of(SNAPSHOT, oneStaged, false, false, NOW.plusSeconds(120))
+                        .token()
+                        .text())
+                .isEqualTo(second);
+        List<MemberToRestore> copyLost =
+                List.of(started(a).restored(second), started(b).restored(second), started(c));
+        assertThat(RestoredCluster.of(SNAPSHOT, copyLost, true, false, NOW.plusSeconds(120))
+                        .token()
+                        .text())
+                .isNotIn(first, second);
+    }
+
+    @Test
+    void only_the_data_of_this_restore_waives_the_space_check() {
+        MemberToRestore full = member("a", Map.of("free", "1"));
+        assertThat(cluster(false, full.prepared(first), b, c).problems()).isEmpty();
+        assertThat(RestoredCluster.of(
+                                SNAPSHOT,
+                                List.of(started(full), started(b), started(c)),
+                                false,
+                                false,
+                                NOW.plusSeconds(60))
+                        .problems())
+                .singleElement()
+                .extracting(ClusterProblem::seen)
+                .asString()
+                .contains("free for its data");
+    }
+
+    @Test
     void a_resumed_restore_keeps_its_token_even_while_serving() {
         RestoredCluster resumed = resumed(started(a), started(b), started(c));
         assertThat(resumed.token().text()).isEqualTo(first);
@@ -110,7 +152,7 @@ final class RestoredClusterTest {
     void data_of_a_newer_etcd_is_reported_without_a_text_beside_it() {
         for (int minor = 5; minor <= 7; minor++) {
             SnapshotSummary plain = snapshot(Optional.empty(), Optional.of(new MinorVersion(3, minor)));
-            assertThat(a.blocker(plain).isPresent()).isEqualTo(minor == 7);
+            assertThat(a.blocker(plain, new RestoreToken(first)).isPresent()).isEqualTo(minor == 7);
         }
     }
 
