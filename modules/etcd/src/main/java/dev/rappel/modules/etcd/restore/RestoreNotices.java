@@ -46,8 +46,12 @@ final class RestoreNotices {
                         + " restored data");
         add(
                 "data loss",
-                "every write since %s is lost: the snapshot ends there, at revision %d"
-                        .formatted(TIME.format(snapshot.time()), snapshot.revision()));
+                snapshot.time()
+                        .map(time -> "every write since %s is lost: the snapshot ends there, at revision %d"
+                                .formatted(TIME.format(time), snapshot.revision()))
+                        .orElseGet(() ->
+                                "warning: every write since revision %d is lost, and the snapshot's time is unknown: it may be much older than its file, which was modified at %s"
+                                        .formatted(snapshot.revision(), TIME.format(snapshot.modified()))));
         add("new cluster", join(cluster.members().stream().map(MemberToRestore::host)));
         add(
                 "restore tool",

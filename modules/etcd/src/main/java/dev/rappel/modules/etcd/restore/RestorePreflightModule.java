@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
@@ -181,20 +182,30 @@ public final class RestorePreflightModule
     }
 
     /**
-     * Reports the snapshot's age. It cannot be part of the plan, because it changes before the plan
-     * is applied.
+     * Reports the snapshot's age and the hosts' revision. They cannot be part of the plan, because they change before
+     * the plan is applied.
      */
     @Override
     public Optional<Message> message(State state, ModuleCall<RestorePreflightArguments> call) {
         if (state.cluster.isDone()) {
             return Optional.empty();
         }
-        Duration age = Duration.between(state.cluster.snapshot().time(), Instant.now());
-        String ageText = age.toDays() > 1
+        SnapshotSummary snapshot = state.cluster.snapshot();
+        String age = snapshot.time()
+                .map(time -> "the snapshot is " + age(time) + " old")
+                .orElse("the snapshot's age is unknown");
+        OptionalLong current = state.cluster.currentRevision();
+        String revisions = "; it ends at revision " + snapshot.revision()
+                + (current.isPresent() ? ", and the hosts' data at " + current.getAsLong() : "");
+        return Optional.of(new Message(new Value.Text(age + revisions), 0));
+    }
+
+    private static String age(Instant time) {
+        Duration age = Duration.between(time, Instant.now());
+        return age.toDays() > 1
                 ? QuantityText.count(age.toDays(), "day")
                 : age.toHours() > 1
                         ? QuantityText.count(age.toHours(), "hour")
                         : QuantityText.count(Math.max(0, age.toMinutes()), "minute");
-        return Optional.of(new Message(new Value.Text("the snapshot is " + ageText + " old"), 0));
     }
 }

@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param hasHash false for a copy of a member's database file
  * @param sha256 the hash of the database
  * @param revision the latest revision
- * @param time when it was taken according to its metadata file, or else the file's modification
- *     time
+ * @param time when it was taken; empty without a metadata file
+ * @param modified the file's modification time, which is that of the copy if the file was copied
  * @param minor the version of the member that it was taken from; empty without a metadata file
  * @param cluster the ID of the cluster that it was taken from; empty without a metadata file
  */
@@ -26,7 +26,8 @@ public record SnapshotSummary(
         boolean hasHash,
         String sha256,
         long revision,
-        Instant time,
+        Optional<Instant> time,
+        Instant modified,
         Optional<MinorVersion> minor,
         Optional<String> cluster,
         BackendSummary backend) {
@@ -52,7 +53,8 @@ public record SnapshotSummary(
                 file.hasHash(),
                 file.sha256(),
                 Math.max(backend.revision(), metadata.revision()),
-                metadata.time().orElse(Files.getLastModifiedTime(given).toInstant()),
+                metadata.time().filter(_ -> describesIt),
+                Files.getLastModifiedTime(given).toInstant(),
                 MinorVersion.parse(metadata.serverVersion()),
                 metadata.cluster().filter(_ -> describesIt),
                 backend);

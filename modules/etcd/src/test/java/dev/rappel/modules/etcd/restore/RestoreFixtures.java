@@ -28,6 +28,7 @@ final class RestoreFixtures {
                 true,
                 "ab",
                 7,
+                Optional.empty(),
                 NOW,
                 minor,
                 cluster,

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -186,6 +187,18 @@ final class SnapshotFileTest {
         assertThat(snapshot.content().file()).hasBinaryContent(signed(withKeys()));
         assertThat(Files.getPosixFilePermissions(snapshot.content().file()))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void only_its_own_metadata_file_dates_a_snapshot() throws Exception {
+        Path file = write(signed(withKeys()));
+        assertThat(open(file).time()).isEmpty();
+
+        String metadata = "{\"time\":\"2026-12-01T00:00:00Z\",\"sha256\":\"%s\"}";
+        Files.writeString(Path.of(file + ".json"), metadata.formatted("00"));
+        assertThat(open(file).time()).isEmpty();
+        Files.writeString(Path.of(file + ".json"), metadata.formatted(Sha256.of(withKeys())));
+        assertThat(open(file).time()).contains(Instant.parse("2026-12-01T00:00:00Z"));
     }
 
     @Test

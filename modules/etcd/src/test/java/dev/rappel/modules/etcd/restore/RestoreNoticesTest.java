@@ -1,0 +1,41 @@
+package dev.rappel.modules.etcd.restore;
+
+import static dev.rappel.modules.etcd.restore.RestoreFixtures.NOW;
+import static dev.rappel.modules.etcd.restore.RestoreFixtures.data;
+import static dev.rappel.modules.etcd.restore.RestoreFixtures.host;
+import static dev.rappel.modules.etcd.restore.RestoreFixtures.snapshotOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.snapshot.SnapshotReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class RestoreNoticesTest {
+    @Test
+    void the_time_of_the_file_is_not_given_as_the_time_of_the_snapshot() {
+        RestoredCluster cluster =
+                RestoredCluster.of(snapshotOf("c1"), List.of(host("a", data("c1", Set.of(), 900))), false, false, NOW);
+        RestorePreflightModule module =
+                new RestorePreflightModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")));
+        RestorePreflightArguments args =
+                new RestorePreflightArguments("s.db", false, Optional.empty(), MemberAccess.DEFAULTS);
+
+        assertThat(RestoreNotices.of(cluster, List.of()))
+                .filteredOn(act -> act.subject().equals("data loss"))
+                .singleElement()
+                .extracting(Act::line)
+                .asString()
+                .contains("since revision 7", "time is unknown");
+        assertThat(module.message(new RestorePreflightModule.State(cluster, List.of(), List.of()), ModuleCall.of(args))
+                        .orElseThrow()
+                        .toString())
+                .contains("age is unknown; it ends at revision 7, and the hosts' data at 900");
+    }
+}
