@@ -58,16 +58,16 @@ record ClusterLineage(List<MemberToRestore> members) {
         return clusters;
     }
 
-    /** The ids of the hosts' clusters and of their ancestors. */
-    Set<String> ids() {
-        return members.stream()
-                .flatMap(member -> member.data().lineage().stream())
-                .collect(Collectors.toSet());
+    /** Whether any of the hosts is or was a member of that cluster. */
+    boolean hadMemberOf(String cluster) {
+        return members.stream().anyMatch(member -> member.data().memberships().contains(cluster));
     }
 
     Origin originOf(SnapshotSummary snapshot) {
         if (snapshot.cluster().isPresent()) {
-            if (ids().contains(snapshot.cluster().get())) {
+            String id = snapshot.cluster().get();
+            if (hadMemberOf(id)
+                    || members.stream().anyMatch(member -> member.data().descendsFrom(id))) {
                 return Origin.OWN;
             }
             return clusters().isEmpty() ? Origin.UNKNOWN : Origin.FOREIGN;

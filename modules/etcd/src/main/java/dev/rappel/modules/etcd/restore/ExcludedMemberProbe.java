@@ -185,7 +185,7 @@ record ExcludedMemberProbe(
      */
     boolean isRelatedTo(List<MemberToRestore> hosts) {
         Optional<String> cluster = status.map(own -> MemberStatus.hex(own.cluster()));
-        if (cluster.filter(new ClusterLineage(hosts).ids()::contains).isPresent()
+        if (cluster.filter(new ClusterLineage(hosts)::hadMemberOf).isPresent()
                 || listed.stream()
                         .flatMap(m -> m.peerUrls().stream())
                         .anyMatch(url ->

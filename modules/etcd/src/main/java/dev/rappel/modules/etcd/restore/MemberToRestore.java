@@ -174,10 +174,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         }
         return token("live")
                 .filter(live -> other.isPrepared(live.text())
-                        || (other.data
-                                        .cluster()
-                                        .filter(data.ancestors()::contains)
-                                        .isPresent()
+                        || (other.data.cluster().filter(data::descendsFrom).isPresent()
                                 && data.members().stream()
                                         .anyMatch(listed ->
                                                 listed.peerUrls().stream().anyMatch(other::hasPeerUrl))))

@@ -182,18 +182,19 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     /** The values that the scripts record with the restored data. */
     private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
-        Set<String> ancestors = new TreeSet<>(
-                MemberToRestore.on(host, discovery, call.args().access().unit())
-                        .data()
-                        .lineage());
-        snapshots.open(SnapshotArgument.of(call)).cluster().ifPresent(ancestors::add);
+        StoredData current =
+                MemberToRestore.on(host, discovery, call.args().access().unit()).data();
+        Set<String> origins = new TreeSet<>(current.origins());
+        snapshots.open(SnapshotArgument.of(call)).cluster().ifPresent(origins::add);
         return Map.of(
                 "token",
                 call.args().token(),
                 "bump",
                 Long.toString(call.args().bumpRevision()),
-                "ancestors",
-                String.join(" ", ancestors));
+                "origins",
+                String.join(" ", origins),
+                "replaced",
+                String.join(" ", current.memberships()));
     }
 
     /**

@@ -30,12 +30,18 @@ import java.util.stream.Stream;
  *
  * @param cluster the cluster ID in the WAL; empty if there is no WAL
  * @param member the member ID in the WAL; empty if there is no WAL
- * @param ancestors the IDs of the clusters that earlier restores on this host replaced or took their snapshot from
+ * @param replaced the IDs of the clusters whose data earlier restores on this host replaced
+ * @param origins the IDs of the clusters that their snapshots came from, which may be unrelated to this host
  * @param backend empty if the database is missing or damaged
  */
 record StoredData(
-        Optional<String> cluster, Optional<Long> member, Set<String> ancestors, Optional<BackendSummary> backend) {
-    static final StoredData NONE = new StoredData(Optional.empty(), Optional.empty(), Set.of(), Optional.empty());
+        Optional<String> cluster,
+        Optional<Long> member,
+        Set<String> replaced,
+        Set<String> origins,
+        Optional<BackendSummary> backend) {
+    static final StoredData NONE =
+            new StoredData(Optional.empty(), Optional.empty(), Set.of(), Set.of(), Optional.empty());
 
     /** Reading is retried, because a running member may reuse a database page between two reads. */
     private static final int MAX_ATTEMPTS = 3;
@@ -46,7 +52,8 @@ record StoredData(
     private static final int CLUSTER_ID = 2;
 
     StoredData {
-        ancestors = Set.copyOf(ancestors);
+        replaced = Set.copyOf(replaced);
+        origins = Set.copyOf(origins);
     }
 
     /**
@@ -54,13 +61,14 @@ record StoredData(
      */
     static StoredData read(HostAccess host, String dataDir, Map<String, String> state)
             throws Failure, InterruptedException {
-        Set<String> ancestors = new HashSet<>(words(state, "ancestors"));
-        words(state, "old_wals").forEach(head -> clusterId(head).ifPresent(ancestors::add));
+        Set<String> replaced = new HashSet<>(words(state, "replaced"));
+        words(state, "old_wals").forEach(head -> clusterId(head).ifPresent(replaced::add));
         long length = Long.parseLong(state.getOrDefault("db_size", "0"));
         return new StoredData(
                 clusterId(state.getOrDefault("wal", "")),
                 walMetadata(state.getOrDefault("wal", ""), NODE_ID),
-                ancestors,
+                replaced,
+                Set.copyOf(words(state, "origins")),
                 length == 0 ? Optional.empty() : backend(host, dataDir + "/member/snap/db", length));
     }
 
@@ -70,11 +78,16 @@ record StoredData(
                 .toList();
     }
 
-    /** The ids of the member's cluster and of its ancestors. */
-    Set<String> lineage() {
-        Set<String> lineage = new TreeSet<>(ancestors);
-        cluster.ifPresent(lineage::add);
-        return lineage;
+    /** The IDs of the clusters that this host is or was a member of. */
+    Set<String> memberships() {
+        Set<String> ids = new TreeSet<>(replaced);
+        cluster.ifPresent(ids::add);
+        return ids;
+    }
+
+    /** Whether a restore on this host replaced that cluster's data or used its snapshot. */
+    boolean descendsFrom(String id) {
+        return replaced.contains(id) || origins.contains(id);
     }
 
     List<ListedMember> members() {

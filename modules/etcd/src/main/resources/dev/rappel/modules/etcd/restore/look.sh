@@ -17,7 +17,8 @@ t=
 say ready "$t"
 say live_bump "$(cat -- "$d/member/restored-bump" 2>/dev/null)"
 say ready_bump "$(cat -- "$d/restoring/data/member/restored-bump" 2>/dev/null)"
-say ancestors "$(cat -- "$d/member/restored-from" 2>/dev/null)"
+say origins "$(cat -- "$d/member/restored-from" 2>/dev/null)"
+say replaced "$(cat -- "$d/member/restored-over" 2>/dev/null)"
 [ ! -f "$d/member/snap/db" ] || say db_size "$(stat -L -c %s -- "$d/member/snap/db")"
 # Prints the beginning of the newest WAL segment in a directory, which has the cluster id.
 wal_head() {

@@ -1,5 +1,6 @@
 # Makes a member's data of the snapshot that was sent. $1 the data directory, then the program and its options; $token is
-# the new cluster's, $bump the revision bump, $ancestors the ids of the clusters that the data replaces or comes from
+# the new cluster's, $bump the revision bump, $origins the ids of the clusters that this and earlier snapshots came from,
+# $replaced the ids of the clusters whose data this and earlier restores replaced
 # shellcheck disable=SC2154
 d=$1/restoring like=$1
 shift
@@ -7,6 +8,7 @@ shift
 said=$("$@" --initial-cluster-token "$token" --data-dir "$d/data" 2>&1) || { printf '%s\n' "$said" >&2; exit 1; }
 rm -f -- "$d/snapshot.db"
 printf '%s\n' "$bump" > "$d/data/member/restored-bump" || exit
-printf '%s\n' "$ancestors" > "$d/data/member/restored-from" || exit
+printf '%s\n' "$origins" > "$d/data/member/restored-from" || exit
+printf '%s\n' "$replaced" > "$d/data/member/restored-over" || exit
 printf '%s\n' "$token" > "$d/data/member/restored" && chown -R --reference="$like" -- "$d" || exit
 sync -f -- "$d" 2>/dev/null || sync

@@ -5,8 +5,15 @@ import static dev.rappel.modules.etcd.restore.RestoreFixtures.host;
 import static dev.rappel.modules.etcd.restore.RestoreFixtures.listed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.PortReason;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.testkit.LocalHost;
+import java.nio.channels.ByteChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +65,33 @@ final class ExcludedMemberTest {
                 .containsExactly(Finding.SERVES, Finding.UNKNOWN);
     }
 
-    private static ExcludedMemberProbe serving(ExcludedMember member, long cluster, String lists) {
+    @Test
+    void a_probe_that_was_never_sent_blocks() throws Exception {
+        assertThat(probeFailingWith(PortReason.FORWARDING_FORBIDDEN).problem(hosts))
+                .isPresent();
+        assertThat(probeFailingWith(Failure.Reason.UNKNOWN).problem(hosts)).isPresent();
+        assertThat(probeFailingWith(PortReason.TIMEOUT).problem(hosts)).isEmpty();
+        assertThat(probeFailingWith(PortReason.CONNECTION_REFUSED).problem(hosts))
+                .isEmpty();
+    }
+
+    private ExcludedMemberProbe probeFailingWith(Failure.Reason reason) throws Exception {
+        HostAccess via = new LocalHost() {
+            @Override
+            public String name() {
+                return "a";
+            }
+
+            @Override
+            public ByteChannel connect(String address, int port, Duration deadline) throws Failure {
+                throw Failure.of(Failure.Kind.FAILED, "cannot connect").reason(reason);
+            }
+        };
+        return ExcludedMemberProbe.all(excluded, List.of(via), MemberAccess.DEFAULTS, _ -> false, Duration.ofSeconds(9))
+                .getFirst();
+    }
+
+    static ExcludedMemberProbe serving(ExcludedMember member, long cluster, String lists) {
         MemberStatus status = new MemberStatus(
                 1, cluster, "3.6.14", 1, 2, 9, 9, 9, 0, 0, false, List.of(), Optional.empty(), Optional.empty());
         return new ExcludedMemberProbe(member, Finding.SERVES, Optional.of(status), List.of(listed(lists)), "");

@@ -44,11 +44,12 @@ final class RestoreFixtures {
                 name.hashCode(), name, List.of("http://" + name + ":2380"), List.of("http://" + name + ":2379"), false);
     }
 
-    static StoredData data(String cluster, Set<String> ancestors, long revision, String... members) {
+    static StoredData data(String cluster, Set<String> replaced, long revision, String... members) {
         return new StoredData(
                 Optional.of(cluster),
                 Optional.empty(),
-                ancestors,
+                replaced,
+                Set.of(),
                 Optional.of(new BackendSummary(
                         revision,
                         revision,

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,7 +44,22 @@ final class StoredDataTest {
         StoredData data = read();
 
         assertThat(data.cluster()).isEmpty();
-        assertThat(data.ancestors()).containsExactlyInAnyOrder("7f61fa92f11d59b0", "c1", "c2");
+        assertThat(data.replaced()).containsExactly("7f61fa92f11d59b0");
+        assertThat(data.origins()).containsExactlyInAnyOrder("c1", "c2");
+    }
+
+    @Test
+    void a_cluster_that_only_supplied_the_snapshot_may_keep_serving() throws Exception {
+        write("member/restored-from", "c1 c2\n".getBytes(StandardCharsets.US_ASCII));
+        write("member/restored-over", "c1\n".getBytes(StandardCharsets.US_ASCII));
+        List<MemberToRestore> hosts = List.of(RestoreFixtures.host("a", read()));
+        ExcludedMember other =
+                ExcludedMember.of(hosts, "a=http://a:2380", Map.of("z", "z")).getFirst();
+
+        assertThat(ExcludedMemberTest.serving(other, 0xc2, "z").problem(hosts)).isEmpty();
+        assertThat(ExcludedMemberTest.serving(other, 0xc1, "z").problem(hosts)).isPresent();
+        assertThat(new ClusterLineage(hosts).originOf(RestoreFixtures.snapshotOf("c2")))
+                .isEqualTo(ClusterLineage.Origin.OWN);
     }
 
     private void write(String name, byte[] bytes) throws IOException {
