@@ -7,6 +7,7 @@ import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.JinjaRenderer;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.module.QueriesExcludedHosts;
 import dev.rappel.engine.plan.DelegatedHosts;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlayNames;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 /** The connection settings of each host, resolved from its variables in its play. */
 final class ConnectionSettingsByHost {
     private final SequencedMap<String, ConnectionSettings> used = new LinkedHashMap<>();
-    private final SequencedMap<String, ConnectionSettings> possibleDelegates = new LinkedHashMap<>();
+    private final SequencedMap<String, ConnectionSettings> onDemand = new LinkedHashMap<>();
 
     private ConnectionSettingsByHost() {}
 
@@ -58,7 +59,22 @@ final class ConnectionSettingsByHost {
             }
         }
         settings.addDelegates(loaded, inventory, secrets, problems);
+        loaded.playbooks()
+                .forEach(playbook ->
+                        playbook.plays().forEach(play -> settings.addExcluded(play, inventory, loaded, secrets)));
         return settings;
+    }
+
+    /** Adds the hosts that a play excludes, if one of its tasks queries them. */
+    private void addExcluded(Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
+        if (play.tasks().stream()
+                .anyMatch(task -> QueriesExcludedHosts.class.isAssignableFrom(
+                        task.module().schema().record()))) {
+            play.excludedHosts().keySet().stream()
+                    .filter(name -> !used.containsKey(name) && !onDemand.containsKey(name))
+                    .flatMap(name -> inventory.host(name).stream())
+                    .forEach(host -> addOnDemand(host, play, inventory, loaded, secrets));
+        }
     }
 
     /** Adds hosts that no play targets but that tasks are delegated to. */
@@ -74,19 +90,18 @@ final class ConnectionSettingsByHost {
         for (Host host : inventory.hosts()) {
             if (!used.containsKey(host.name())) {
                 registerSecrets(inventory.vars(host), secrets);
-                delegates.open().ifPresent(play -> addPossibleDelegate(host, play, inventory, loaded, secrets));
+                delegates.open().ifPresent(play -> addOnDemand(host, play, inventory, loaded, secrets));
             }
         }
     }
 
-    /** Adds a host that a task may be delegated to at run time, unless the host's connection settings are invalid. */
-    private void addPossibleDelegate(
-            Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
+    /** Adds a host that a task may connect to at run time, unless the host's connection settings are invalid. */
+    private void addOnDemand(Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
         DiagnosticCollector own = new DiagnosticCollector();
         ConnectionSettings connection = inPlay(host, play, inventory, loaded, secrets, own);
         // Partially resolved settings could point at the wrong machine.
         if (!own.hasErrors()) {
-            possibleDelegates.put(host.name(), connection);
+            onDemand.put(host.name(), connection);
         }
     }
 
@@ -166,7 +181,7 @@ final class ConnectionSettingsByHost {
     /** Returns the settings of every host that the run may connect to, by name. */
     Map<String, ConnectionSettings> all() {
         Map<String, ConnectionSettings> all = new LinkedHashMap<>(used);
-        all.putAll(possibleDelegates);
+        all.putAll(onDemand);
         return all;
     }
 

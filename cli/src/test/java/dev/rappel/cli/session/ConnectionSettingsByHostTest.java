@@ -7,6 +7,7 @@ import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,24 @@ final class ConnectionSettingsByHostTest {
         assertThat(reading.problems().sorted()).isEmpty();
         return ConnectionSettingsByHost.of(
                 reading, reading.request().inventory().orElseThrow(), new KnownSecrets(), problems);
+    }
+
+    @Test
+    void only_a_task_that_queries_excluded_hosts_can_reach_them() throws Exception {
+        Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[etcd]\na\nb\n[other]\nc\n");
+        Map<String, List<String>> reachable =
+                Map.of("etcd.restore_preflight: {snapshot: s.db}", List.of("a", "b"), "command: uptime", List.of("a"));
+        for (String task : reachable.keySet()) {
+            Path file = Files.writeString(folder.resolve("p.yml"), "- hosts: etcd\n  tasks:\n    - " + task + "\n");
+            LoadedPlaybooks loaded = LoadedPlaybooks.of(
+                    List.of(file),
+                    PlaybookOptions.of(new InventoryOptions(List.of(hosts.toString()), List.of(), Optional.of("a"))));
+            ConnectionSettingsByHost connections = ConnectionSettingsByHost.of(
+                    loaded, loaded.request().inventory().orElseThrow(), new KnownSecrets(), new DiagnosticCollector());
+
+            assertThat(connections.used()).containsExactly("a");
+            assertThat(connections.all().keySet()).containsExactlyElementsOf(reachable.get(task));
+        }
     }
 
     private static final String DELEGATED = """

@@ -10,6 +10,7 @@ import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +24,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class RestoreSafetyIT {
     private static final String WHILE_SERVING = "etcd_restore_while_serving=true";
+
+    /** Blocks connections to the other hosts' members, with the verdict that is appended. */
+    private static final String CUT_OFF = """
+        nft add table inet cut_off && nft flush table inet cut_off &&
+        nft add chain inet cut_off output '{ type filter hook output priority -10; }' &&
+        nft add rule inet cut_off output oif != lo tcp dport 2379-2380 \
+        """;
+
     private static TestSite site;
 
     @BeforeAll
@@ -83,6 +92,34 @@ final class RestoreSafetyIT {
 
         seen = revision(roll);
         restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING);
+        assertThat(revision(roll)).isGreaterThan(seen);
+    }
+
+    @Test
+    void a_host_that_is_cut_off_is_restored_only_once_its_peers_are_down() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        Path snapshot = takeSnapshot(roll);
+        roll.host("etcd1").exec("systemctl stop etcd");
+        try {
+            for (String verdict : List.of("drop", "reject with tcp reset")) {
+                LocalCommand.Result rule = roll.host("etcd1").exec(CUT_OFF + verdict);
+                assertThat(rule.ok()).as(rule.err()).isTrue();
+                assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd1"))
+                        .contains("etcd2 (https:", "etcd3 (https:", "the cluster serves there");
+            }
+            for (String host : List.of("etcd2", "etcd3")) {
+                roll.host(host).exec("systemctl kill -s KILL etcd; systemctl stop etcd");
+            }
+            assertThat(restore(roll, 0, "run", snapshot, "-y", "-l", "etcd1")).contains("etcd is not running");
+        } finally {
+            roll.host("etcd1").exec("nft delete table inet cut_off");
+        }
+
+        // etcd1 is lost too, and the data of etcd2 shows nothing of the revisions that etcd1 has served.
+        assertThat(roll.cluster().etcdctl("put", "k", "seen").ok()).isTrue();
+        long seen = revision(roll);
+        roll.host("etcd1").exec(RecoveryIT.DESTROY);
+        restore(roll, 0, "run", snapshot, "-y", "-l", "etcd2");
         assertThat(revision(roll)).isGreaterThan(seen);
     }
 

@@ -69,6 +69,16 @@ public interface HostAccess {
     }
 
     /**
+     * Connects to one of the {@link ModuleCall#excludedHosts} as the same user, for a module whose arguments implement
+     * {@link QueriesExcludedHosts}. That host is not locked and must only be read.
+     *
+     * @throws Failure if the host cannot be reached
+     */
+    default HostAccess excludedHost(String name, Duration connectTimeout) throws Failure, InterruptedException {
+        throw Failure.of(Failure.Kind.UNREACHABLE, "there is no connection to " + name);
+    }
+
+    /**
      * Returns the hosts that the plan excludes as unreachable. Empty during a run, whose hosts are
      * fixed by the plan.
      */

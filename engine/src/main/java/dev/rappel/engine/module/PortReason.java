@@ -8,6 +8,8 @@ public enum PortReason implements Failure.Reason {
     CONNECTION_REFUSED,
     /** There was no reply before the deadline. */
     TIMEOUT,
+    /** The host tried to connect, but has no route to the address or cannot resolve its name. */
+    NO_ROUTE,
     /**
      * The host's sshd does not forward connections, and the host has no other way to relay them.
      */

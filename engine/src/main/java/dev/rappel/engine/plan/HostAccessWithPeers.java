@@ -32,8 +32,15 @@ public class HostAccessWithPeers implements HostAccess {
     /** Returns access to each host of a partition, each with the same peers. */
     public static List<HostAccess> partitionHosts(Hosts hosts, List<String> names, RunAs rights) {
         return names.stream()
-                .<HostAccess>map(name -> new HostAccessWithPeers(
-                        new ReconnectingHost(hosts, name, rights), () -> partitionHosts(hosts, names, rights)))
+                .<HostAccess>map(name ->
+                        new HostAccessWithPeers(
+                                new ReconnectingHost(hosts, name, rights), () -> partitionHosts(hosts, names, rights)) {
+                            @Override
+                            public HostAccess excludedHost(String excluded, Duration connectTimeout)
+                                    throws Failure, InterruptedException {
+                                return hosts.to(excluded, rights, connectTimeout);
+                            }
+                        })
                 .toList();
     }
 
@@ -70,5 +77,11 @@ public class HostAccessWithPeers implements HostAccess {
     @Override
     public List<HostAccess> partitionHosts() {
         return peers.hosts();
+    }
+
+    @Override
+    public HostAccess excludedHost(String name, Duration connectTimeout) throws Failure, InterruptedException {
+        // The peers have the run's connections and the task's user.
+        return peers.hosts().getFirst().excludedHost(name, connectTimeout);
     }
 }

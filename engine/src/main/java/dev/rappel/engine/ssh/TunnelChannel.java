@@ -10,6 +10,7 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,10 @@ import net.schmizz.sshj.connection.channel.OpenFailException;
  */
 final class TunnelChannel implements ByteChannel {
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
+
+    /** bash reports a name that does not resolve as an invalid argument. */
+    private static final Set<String> BASH_NO_ROUTE =
+            Set.of("No route to host", "Host is unreachable", "Network is unreachable", "Invalid argument");
 
     private final Channel channel;
     private volatile boolean open = true;
@@ -56,7 +61,10 @@ final class TunnelChannel implements ByteChannel {
                         .help("on the host, sshd -T | grep -i allowtcpforwarding must print yes");
             }
             throw failed(connection, address, port)
-                    .reason(reasonOf(error))
+                    .reason(reasonOf(
+                            error,
+                            e.getCause() instanceof OpenFailException open
+                                    && open.getReason() == OpenFailException.Reason.CONNECT_FAILED))
                     .why(
                             error.toLowerCase(java.util.Locale.ROOT).contains("open failed")
                                             || error.contains("Opening `direct-tcpip`")
@@ -79,12 +87,17 @@ final class TunnelChannel implements ByteChannel {
     /**
      * Classifies a connection error from sshd or bash, both of which report the {@code strerror} text of {@code
      * connect(2)}.
+     *
+     * @param attempted whether sshd reported that it tried to connect; it does not always say why that failed
      */
-    private static Failure.Reason reasonOf(String error) {
+    static Failure.Reason reasonOf(String error, boolean attempted) {
         if (error.contains("Connection refused")) {
             return PortReason.CONNECTION_REFUSED;
         }
-        return error.contains("timed out") ? PortReason.TIMEOUT : Failure.Reason.UNKNOWN;
+        if (error.contains("timed out")) {
+            return PortReason.TIMEOUT;
+        }
+        return attempted || BASH_NO_ROUTE.contains(error) ? PortReason.NO_ROUTE : Failure.Reason.UNKNOWN;
     }
 
     private static Channel dial(SshConnection connection, String address, int port)

@@ -126,6 +126,17 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
                         "//.*:", Matcher.quoteReplacement("//" + (host.contains(":") ? "[" + host + "]" : host) + ":"));
     }
 
+    /** Whether its peer URL has this address. */
+    boolean isAt(String address) {
+        return !Endpoint.isLocal(address) && withHost(peerUrl, address).equals(peerUrl);
+    }
+
+    /** Whether this is the member of that inventory host, which is configured with those peer URLs. */
+    boolean isOn(String host, List<String> peerUrls) {
+        return (source == Source.INVENTORY && name.equals(host))
+                || (!Endpoint.isLocalUrl(peerUrl) && peerUrls.contains(peerUrl));
+    }
+
     @Override
     public String toString() {
         return name.equals(peerUrl) ? name : name + " (" + peerUrl + ")";

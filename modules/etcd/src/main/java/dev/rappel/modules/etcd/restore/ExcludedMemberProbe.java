@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The result of probing a member that the restore excludes, through a host of the restore. If the
+ * The result of probing a member that the restore excludes, through a host of the restore or on its own host. If the
  * member serves, the restore would leave two clusters that accept writes.
  *
  * @param status empty if the member did not report it
@@ -33,23 +33,22 @@ record ExcludedMemberProbe(
         Optional<MemberStatus> status,
         List<ListedMember> listed,
         String detail) {
+    /** What a probe found, most conclusive first. */
     enum Finding {
         /** The member has a leader. */
         SERVES,
         /** The member runs, but reports no leader or does not answer a read. */
         NO_QUORUM,
-        /** Its host refuses connections to the peer port and the client port. */
-        STOPPED,
-        /** Its host does not answer. */
-        UNREACHABLE,
         /** The member runs, but could not be queried. */
-        UNKNOWN
-    }
-
-    private enum Port {
-        OPEN,
+        UNKNOWN,
+        /** Its own host reports that it is not running. */
+        STOPPED,
+        /** Connections to its peer port are refused, by its host or by a firewall. */
         REFUSED,
-        SILENT
+        /** Its host does not answer, has no route, or has a name that no longer resolves. */
+        UNREACHABLE,
+        /** No connection to it was attempted. */
+        NOT_PROBED
     }
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
@@ -91,25 +90,26 @@ record ExcludedMemberProbe(
             throws Failure, InterruptedException {
         List<String> urls = Stream.concat(Stream.of(member.peerUrl()), member.clientUrls().stream())
                 .toList();
-        List<Port> ports = Parallel.all(urls, url -> port(via, url));
-        ExcludedMemberProbe probe = switch (ports.getFirst()) {
-            case OPEN ->
-                silent(
+        List<Optional<Failure>> failures = Parallel.all(urls, url -> connect(via, url));
+        boolean peerPortOpen = failures.getFirst().isEmpty();
+        ExcludedMemberProbe probe = peerPortOpen
+                ? withoutStatus(
                         member,
                         Finding.UNKNOWN,
-                        "its peer port is open, but not " + String.join(" or ", member.clientUrls()));
-            case REFUSED -> silent(member, Finding.STOPPED, "");
-            case SILENT -> silent(member, Finding.UNREACHABLE, "");
-        };
+                        "its peer port is open, but not " + String.join(" or ", member.clientUrls()))
+                : notConnected(member, failures.getFirst().orElseThrow());
         for (int i = 1; i < urls.size(); i++) {
-            if (ports.get(i) == Port.OPEN) {
-                ExcludedMemberProbe answer = query(member, via, access, urls.get(i), timeout);
+            if (failures.get(i).isEmpty()) {
+                Endpoint.Url url = Endpoint.Url.parse(urls.get(i));
+                ExcludedMemberProbe answer = query(
+                        member,
+                        () -> PeerConnector.open(via, access, member.via().member()::option, url),
+                        timeout);
                 // An advertised client URL may be that of a load balancer, which is open without
                 // any member.
-                if (answer.finding == Finding.SERVES
-                        || (ports.getFirst() == Port.OPEN && answer.finding != Finding.UNKNOWN)) {
+                if (answer.finding == Finding.SERVES || (peerPortOpen && answer.finding != Finding.UNKNOWN)) {
                     return answer;
-                } else if (ports.getFirst() == Port.OPEN) {
+                } else if (peerPortOpen) {
                     probe = answer;
                 }
             }
@@ -117,29 +117,38 @@ record ExcludedMemberProbe(
         return probe;
     }
 
-    private static ExcludedMemberProbe silent(ExcludedMember member, Finding finding, String detail) {
+    private static ExcludedMemberProbe notConnected(ExcludedMember member, Failure failure) {
+        Finding finding = switch (failure.reason()) {
+            case PortReason.CONNECTION_REFUSED -> Finding.REFUSED;
+            case PortReason.TIMEOUT, PortReason.NO_ROUTE -> Finding.UNREACHABLE;
+            default -> Finding.NOT_PROBED;
+        };
+        return withoutStatus(member, finding, failure.getMessage());
+    }
+
+    static ExcludedMemberProbe withoutStatus(ExcludedMember member, Finding finding, String detail) {
         return new ExcludedMemberProbe(member, finding, Optional.empty(), List.of(), detail);
     }
 
-    private static Port port(HostAccess via, String url) throws Failure, InterruptedException {
+    /** Returns why the port is not open. */
+    private static Optional<Failure> connect(HostAccess via, String url) throws Failure, InterruptedException {
         try {
             Endpoint.Url address = Endpoint.Url.parse(url);
             via.connect(address.host(), address.port(), CONNECT_TIMEOUT).close();
-            return Port.OPEN;
+            return Optional.empty();
         } catch (IOException closing) {
-            return Port.OPEN;
+            return Optional.empty();
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
-            return failure.is(PortReason.CONNECTION_REFUSED) ? Port.REFUSED : Port.SILENT;
+            return Optional.of(failure);
         }
     }
 
-    private static ExcludedMemberProbe query(
-            ExcludedMember member, HostAccess via, MemberAccess access, String url, Duration timeout)
+    static ExcludedMemberProbe query(ExcludedMember member, Parallel.Piece<EtcdClient> connector, Duration timeout)
             throws InterruptedException {
-        try (EtcdClient rpc = PeerConnector.open(via, access, member.via().member()::option, Endpoint.Url.parse(url))) {
+        try (EtcdClient rpc = connector.run()) {
             Finding finding = Finding.SERVES;
             String detail = "";
             try {
@@ -149,7 +158,7 @@ record ExcludedMemberProbe(
                 detail = failure.getMessage();
             }
             if (finding == Finding.NO_QUORUM) {
-                return silent(member, finding, detail);
+                return withoutStatus(member, finding, detail);
             }
             Optional<MemberStatus> status = Optional.empty();
             try {
@@ -162,11 +171,11 @@ record ExcludedMemberProbe(
                 return new ExcludedMemberProbe(member, finding, status, List.of(), detail);
             }
         } catch (Failure failure) {
-            return silent(member, classify(failure), failure.getMessage());
+            return withoutStatus(member, classify(failure), failure.getMessage());
         }
     }
 
-    private Optional<ListedMember> responder() {
+    Optional<ListedMember> responder() {
         return status.flatMap(
                 own -> listed.stream().filter(m -> m.id() == own.id()).findFirst());
     }
@@ -229,7 +238,14 @@ record ExcludedMemberProbe(
                                 + " queried: "
                                 + detail,
                         "include its host in the restore, or stop etcd there"));
-            case NO_QUORUM, STOPPED, UNREACHABLE -> Optional.empty();
+            case NOT_PROBED ->
+                Optional.of(new ClusterProblem(
+                        member.toString(),
+                        "the cluster may still serve: this member is not part of the restore, and could not be probed: "
+                                + detail,
+                        "allow TCP forwarding in the sshd of %s, or add the member's host to the inventory and make it reachable over SSH"
+                                .formatted(member.via().host())));
+            case NO_QUORUM, STOPPED, REFUSED, UNREACHABLE -> Optional.empty();
         };
     }
 }

@@ -20,7 +20,9 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import net.schmizz.sshj.common.Message;
 
 /** Restores a member of a new cluster from a snapshot. */
@@ -87,7 +90,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         return new ObservationMethod.Direct<>(host -> {
             MemberToRestore member =
                     MemberToRestore.on(host, discovery, call.args().access().unit());
-            return new State(member, snapshots.open(SnapshotArgument.of(call)), splits(host, member, call.args()));
+            return new State(member, snapshots.open(SnapshotArgument.of(call)), splits(host, member, call));
         });
     }
 
@@ -95,8 +98,9 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
      * Checks again for serving members outside the new cluster. Members that were down during the preflight may have
      * restarted while the data was being staged.
      */
-    private static List<ClusterProblem> splits(HostAccess host, MemberToRestore member, RestoreArguments args)
+    private List<ClusterProblem> splits(HostAccess host, MemberToRestore member, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
+        RestoreArguments args = call.args();
         if (args.stage() || member.isRestored(args.token())) {
             return List.of();
         }
@@ -107,16 +111,22 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         List<ExcludedMember> excluded = ExcludedMember.of(own, args.members(), Map.of()).stream()
                 .filter(other -> !names.contains(other.name()))
                 .toList();
-        return ExcludedMemberProbe.all(
-                        excluded,
-                        List.of(host),
-                        args.access(),
-                        listed -> names.contains(listed.name()),
+        Predicate<ListedMember> included = listed -> names.contains(listed.name());
+        List<ExcludedMemberProbe> probes =
+                ExcludedMemberProbe.all(excluded, List.of(host), args.access(), included, QuorumProbe.RECHECK_TIMEOUT);
+        return new ExcludedHostCheck(
+                        discovery,
+                        member,
+                        MemberAccessByHost.of(call, RestoreArguments::access),
+                        included,
                         QuorumProbe.RECHECK_TIMEOUT)
-                .stream()
-                .filter(probe -> probe.finding() == ExcludedMemberProbe.Finding.SERVES)
-                .flatMap(probe -> probe.problem(own).stream())
-                .toList();
+                .refine(probes, host, call.excludedHosts().get()).stream()
+                        .filter(probe -> probe.finding() == ExcludedMemberProbe.Finding.SERVES)
+                        // It takes the data of all hosts to judge an inventory host whose cluster is unknown.
+                        .filter(probe -> probe.member().source() != ExcludedMember.Source.INVENTORY
+                                || probe.status().isPresent())
+                        .flatMap(probe -> probe.problem(own).stream())
+                        .toList();
     }
 
     @Override

@@ -123,6 +123,11 @@ final class RestoreNotices {
                                                 + " come back";
                                     case STOPPED ->
                                         "etcd is not running; disable it there, or the old cluster may come back";
+                                    case REFUSED ->
+                                        "warning: refuses connections, but that may be a firewall; make sure that etcd"
+                                                + " is down there and stays down, or two clusters will take writes";
+                                    case NOT_PROBED ->
+                                        "warning: could not be probed; make sure that this is another cluster";
                                     case UNREACHABLE ->
                                         "warning: could not be reached; make sure that etcd is down there and stays"
                                                 + " down, or two clusters will take writes";

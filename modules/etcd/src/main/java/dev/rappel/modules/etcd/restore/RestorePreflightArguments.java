@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
+import dev.rappel.engine.module.QueriesExcludedHosts;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -26,4 +27,5 @@ public record RestorePreflightArguments(
         @ExampleValue("cdf818194e3a8c32")
         Optional<String> fromCluster,
 
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access)
+        implements QueriesExcludedHosts {}

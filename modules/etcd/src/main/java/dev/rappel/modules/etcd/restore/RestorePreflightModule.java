@@ -16,15 +16,18 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
 
@@ -116,21 +119,23 @@ public final class RestorePreflightModule
                 quorum.stream().anyMatch(QuorumProbe::serves),
                 call.args().whileServing(),
                 Instant.now());
+        Map<String, String> inventory = call.excludedHosts().get();
+        Predicate<ListedMember> included =
+                listed -> ExcludedMember.isIncluded(listed, members, cluster.initialCluster());
+        List<ExcludedMemberProbe> probes = ExcludedMemberProbe.all(
+                ExcludedMember.of(members, cluster.initialCluster(), inventory),
+                host.partitionHosts(),
+                connections,
+                included,
+                QuorumProbe.FULL_TIMEOUT);
         return new State(
                 call.resumedText("token")
                         .map(RestoreToken::new)
                         .map(cluster::resuming)
                         .orElse(cluster),
                 quorum,
-                ExcludedMemberProbe.all(
-                        ExcludedMember.of(
-                                members,
-                                cluster.initialCluster(),
-                                call.excludedHosts().get()),
-                        host.partitionHosts(),
-                        connections,
-                        listed -> ExcludedMember.isIncluded(listed, members, cluster.initialCluster()),
-                        QuorumProbe.FULL_TIMEOUT));
+                new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)
+                        .refine(probes, host, inventory));
     }
 
     @Override

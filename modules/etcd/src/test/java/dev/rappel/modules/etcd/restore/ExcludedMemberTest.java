@@ -62,7 +62,7 @@ final class ExcludedMemberTest {
                                 excluded.getFirst(), finding, Optional.empty(), List.of(), "")
                         .problem(hosts)
                         .isPresent())
-                .containsExactly(Finding.SERVES, Finding.UNKNOWN);
+                .containsExactly(Finding.SERVES, Finding.UNKNOWN, Finding.NOT_PROBED);
     }
 
     @Test
@@ -70,6 +70,7 @@ final class ExcludedMemberTest {
         assertThat(probeFailingWith(PortReason.FORWARDING_FORBIDDEN).problem(hosts))
                 .isPresent();
         assertThat(probeFailingWith(Failure.Reason.UNKNOWN).problem(hosts)).isPresent();
+        assertThat(probeFailingWith(PortReason.NO_ROUTE).problem(hosts)).isEmpty();
         assertThat(probeFailingWith(PortReason.TIMEOUT).problem(hosts)).isEmpty();
         assertThat(probeFailingWith(PortReason.CONNECTION_REFUSED).problem(hosts))
                 .isEmpty();
