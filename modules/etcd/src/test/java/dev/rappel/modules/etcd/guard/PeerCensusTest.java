@@ -14,7 +14,9 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,12 +53,38 @@ final class PeerCensusTest {
                 if (port != peerPort.getAddress().getPort()) {
                     throw Failure.of(Failure.Kind.FAILED, "cannot connect").reason(PortReason.CONNECTION_REFUSED);
                 }
-                return super.connect(address, port, deadline);
+                return failingToClose(super.connect(address, port, deadline));
             }
         };
         host.runningService("etcd", "/usr/bin/etcd");
         host.process(PID, "etcd", "/system.slice/etcd.service");
         peerPort.start();
+    }
+
+    /** Closing TLS writes an alert, which fails if the member has already closed the connection. */
+    private static ByteChannel failingToClose(ByteChannel channel) {
+        return new ByteChannel() {
+            @Override
+            public int read(ByteBuffer into) throws IOException {
+                return channel.read(into);
+            }
+
+            @Override
+            public int write(ByteBuffer from) throws IOException {
+                return channel.write(from);
+            }
+
+            @Override
+            public boolean isOpen() {
+                return channel.isOpen();
+            }
+
+            @Override
+            public void close() throws IOException {
+                channel.close();
+                throw new ClosedChannelException();
+            }
+        };
     }
 
     @AfterEach

@@ -12,6 +12,7 @@ import dev.rappel.modules.tls.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the member list from a member's own peer port, which needs neither client credentials nor a quorum
@@ -29,7 +30,9 @@ public final class PeerMemberList {
             PeerListener listener = PeerListener.of(host, unit);
             TlsSettings tls = PeerConnections.tlsSettings(
                     host, unit, listener.urls().stream().anyMatch(Endpoint.Url::tls));
-            for (Endpoint.Url url : listener.urls()) {
+            // Each URL is tried twice, because a request may time out on a busy machine.
+            for (Endpoint.Url url : Stream.concat(listener.urls().stream(), listener.urls().stream())
+                    .toList()) {
                 List<ListedMember> members = PeerProbe.get(host, url, tls, "/members")
                         .map(PeerMemberList::parse)
                         .orElse(List.of());

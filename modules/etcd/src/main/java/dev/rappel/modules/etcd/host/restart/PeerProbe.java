@@ -86,7 +86,8 @@ final class PeerProbe {
             return Optional.empty();
         }
         Thread watchdog = Thread.ofVirtual().start(() -> closeAfterTimeout(raw, new AtomicBoolean()));
-        try (ByteChannel channel = url.tls() ? tls.over(raw, url.host(), url.port()) : raw) {
+        try {
+            ByteChannel channel = url.tls() ? tls.over(raw, url.host(), url.port()) : raw;
             // With HTTP/1.0 the body is not chunked, and ends with the connection.
             channel.write(StandardCharsets.ISO_8859_1.encode("GET " + path + " HTTP/1.0\r\n\r\n"));
             String[] response = new String(
