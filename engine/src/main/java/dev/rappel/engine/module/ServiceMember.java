@@ -69,10 +69,5 @@ public interface ServiceMember {
             stopped = List.copyOf(stopped);
             started = List.copyOf(started);
         }
-
-        /** Returns the context for a live check of an act that takes down only this member. */
-        public static Situation live(Purpose purpose, boolean serial) {
-            return new Situation(purpose, serial, List.of(), List.of());
-        }
     }
 }

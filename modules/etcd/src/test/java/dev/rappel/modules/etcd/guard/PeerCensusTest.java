@@ -108,7 +108,7 @@ final class PeerCensusTest {
     private GuardVerdict verdict(boolean serial) throws Exception {
         return QuorumRules.judgeBlind(
                 PeerCensus.take(host, MemberAccess.DEFAULTS, new ClusterState(List.of(), Map.of())),
-                ServiceMember.Situation.live(ServiceMember.Purpose.ACT, serial),
+                new ServiceMember.Situation(ServiceMember.Purpose.ACT, serial, List.of(), List.of()),
                 "",
                 "");
     }

@@ -21,9 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class QuorumRulesTest {
-    private static final ServiceMember.Situation SERIAL = ServiceMember.Situation.live(ServiceMember.Purpose.ACT, true);
+    private static final ServiceMember.Situation SERIAL =
+            new ServiceMember.Situation(ServiceMember.Purpose.ACT, true, List.of(), List.of());
     private static final ServiceMember.Situation PARALLEL =
-            ServiceMember.Situation.live(ServiceMember.Purpose.ACT, false);
+            new ServiceMember.Situation(ServiceMember.Purpose.ACT, false, List.of(), List.of());
 
     /** Voters h1, h2, … with ids 1, 2, …, of which the first {@code healthy} answer; h2 leads. */
     private static ClusterState cluster(int voters, int healthy) {
