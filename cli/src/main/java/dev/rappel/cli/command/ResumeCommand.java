@@ -95,6 +95,8 @@ public final class ResumeCommand implements Callable<Integer> {
             run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
             throw Failure.of(Failure.Kind.STALE, previous.name() + " cannot be resumed")
                     .why("the cluster has been replaced since that run; nothing was touched")
+                    .help("if that run rebuilt the cluster on purpose, set `allow_outage: true` on the play that did"
+                            + " so")
                     .evidence(replacements);
         }
     }

@@ -289,15 +289,17 @@ record JoinPlanner(
         String wal = references.path("wal-dir").map(own::path).orElse("");
         List<String> held =
                 host.run(ScriptFactory.reading(script, data, wal)).out().lines().toList();
+        String removed =
+                Stream.concat(leaving.names().stream(), Stream.of(host.name())).collect(Collectors.joining(","));
         if (!held.isEmpty()) {
             throw refused(
                     "found data of an earlier member in " + String.join(" and ", held),
-                    "move it aside with -e etcd_remove=%s, then run again without that option".formatted(host.name()));
+                    "move it aside with -e etcd_remove=%s, then run again without that option".formatted(removed));
         } else if (defaultData.isEmpty() && newHost.process().isPresent()) {
             throw refused(
                     "%s already runs an etcd that is not a member of this cluster".formatted(newHost.unit()),
                     "stop it and move its data aside with -e etcd_remove=%s, then run again without that option"
-                            .formatted(host.name()));
+                            .formatted(removed));
         }
         return defaultData.map(directory -> Act.quiet(
                 Act.Kind.REMOVE,

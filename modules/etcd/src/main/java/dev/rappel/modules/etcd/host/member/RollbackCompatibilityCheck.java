@@ -66,8 +66,7 @@ public final class RollbackCompatibilityCheck {
                         start.next().filter(v -> v.minor() > OLDEST.minor()).isPresent())
                 .map(previous -> new GuardVerdict.Denied(
                         "there is no safe rollback from 3.5 to " + previous,
-                        "fix what keeps the member from starting, start its unit, and run"
-                                + " etcd-upgrade-3.4-to-3.5.yml again",
+                        "fix what keeps the member from starting, start its unit, and run this playbook again",
                         ModuleCall.nothing()));
     }
 
@@ -86,7 +85,7 @@ public final class RollbackCompatibilityCheck {
                 .filter(data -> data.compareTo(reads) > 0)
                 .map(data -> new GuardVerdict.Denied(
                         "the data is already at version %s, on which the previous etcd cannot start".formatted(data),
-                        "to continue to %s: run %s again".formatted(data, data.rollbackPlaybook()),
+                        "to continue to " + data + ", fix the cause of the failure and run this playbook again",
                         ModuleCall.nothing()));
     }
 }

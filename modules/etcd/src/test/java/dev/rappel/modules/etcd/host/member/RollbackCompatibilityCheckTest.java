@@ -38,7 +38,7 @@ final class RollbackCompatibilityCheckTest {
                     .hasValueSatisfying(verdict -> assertThat(verdict)
                             .isInstanceOfSatisfying(GuardVerdict.Denied.class, denied -> {
                                 assertThat(denied.why()).contains("version 3.7");
-                                assertThat(denied.help()).contains("etcd-downgrade-cancel.yml");
+                                assertThat(denied.help()).contains("run this playbook again");
                             }));
         }
     }
