@@ -109,7 +109,15 @@ final class SweepScenarios {
                         () -> roll.assertAllOn(V3_5_36.toString()),
                         "etcd_target=" + V3_5_36,
                         "etcd_archives=" + releases)
-                .withRollback(() -> roll.assertAllOn(V3_7_4.toString()), Map.of());
+                .withRollback(
+                        () -> {
+                            // The rollback returns to the version that the last run started from; a continued run may
+                            // start from 3.6.
+                            String version = roll.versions().get("etcd1");
+                            assertThat(version).isIn(V3_7_4.toString(), V3_6_14.toString());
+                            roll.assertAllOn(version);
+                        },
+                        Map.of());
     }
 
     private static Stage restore(TestSite site) throws Exception {
