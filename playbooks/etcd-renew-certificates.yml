@@ -46,7 +46,7 @@
     serial: 1
     last: etcd.is_leader
   tasks:
-    - name: Install the new certificates
+    - name: Put the new files there
       etcd.certificate_files:
         folder: "{{etcd_certificates}}"
         step: "{{renewal.step}}"

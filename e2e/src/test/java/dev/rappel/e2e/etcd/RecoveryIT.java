@@ -147,7 +147,7 @@ public final class RecoveryIT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
 
         String drop = "etcd_drop_old_authority=true";
-        roll.killAt("task_ended.*Install the new certificates", playbook, "-e", folder, "-e", drop);
+        roll.killAt("task_ended.*Put the new files there", playbook, "-e", folder, "-e", drop);
         LocalCommand.Result gone = roll.resume();
         assertThat(gone.status()).as(gone.out() + gone.err()).isZero();
         for (String host : roll.hosts()) {

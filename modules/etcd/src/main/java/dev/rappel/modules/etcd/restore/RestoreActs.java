@@ -37,7 +37,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
         return Act.quiet(
                 Act.Kind.CREATE,
                 directory,
-                "the snapshot's data, %s, staged next to the current data, with the owner and group of %s"
+                "the data of the snapshot, %s, staged next to the current data, with the owner and group of %s"
                         .formatted(QuantityText.size(snapshot.content().size()), member.dataDir()),
                 step("folder.sh", MARGIN, member.dataDir(), member.owner()),
                 new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
