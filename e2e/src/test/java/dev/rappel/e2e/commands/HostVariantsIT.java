@@ -196,7 +196,14 @@ final class HostVariantsIT {
     @Test
     void zypper_installs_and_rolls_back_although_it_skips_a_repository() throws Exception {
         usePackageTool("zypper");
-        exec("add-rpms extra 1.0 && zypper -n refresh && zypper -n addrepo --refresh dir:/srv/missing missing");
+        exec("""
+            set -e
+            add-rpms base 1.0
+            add-rpms extra 1.0
+            zypper -n refresh
+            zypper -n install base
+            zypper -n addrepo --refresh dir:/srv/missing missing
+            """);
         try {
             assertThat(run(8, "package: {name: extra}", FAILING_TASK)).contains("extra");
             assertThat(versions("extra")).isEmpty();
