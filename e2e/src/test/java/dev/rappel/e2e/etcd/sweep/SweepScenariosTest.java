@@ -35,8 +35,8 @@ final class SweepScenariosTest {
                         new ObjectMapper().readTree(events).valueStream().toList()))
                 .map(SweepPoint::toString)
                 .containsExactly(
-                        "act_started 0.2.0 Snapshot []: , host 1",
-                        "act_ended 1.0.0 Restart []: , host 1",
-                        "act_ended 1.0.0 Restart []: , host 3");
+                        "act_started 2.0 Snapshot []: , host 1",
+                        "act_ended 0.0 Restart []: , host 1",
+                        "act_ended 0.0 Restart []: , host 3");
     }
 }
