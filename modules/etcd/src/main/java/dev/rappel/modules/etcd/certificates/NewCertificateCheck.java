@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
@@ -80,10 +81,9 @@ final class NewCertificateCheck {
                                 + member.current().file(option).orElseThrow().path());
             }
         }
-        long configured = listed(member, "initial-cluster").stream()
-                .map(entry -> entry.split("=", 2)[0])
-                .distinct()
-                .count();
+        int configured = InitialCluster.peerUrls(
+                        member.current().option("initial-cluster").orElse(""))
+                .size();
         if (members.size() <= configured / 2) {
             add(
                     member,

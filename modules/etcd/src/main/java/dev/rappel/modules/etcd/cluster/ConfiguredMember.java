@@ -2,9 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,13 +27,11 @@ public record ConfiguredMember(String name, List<String> peerUrls) {
             return Optional.empty();
         }
         String name = options.option("name").orElse("default");
-        Map<String, String> urlByName = new LinkedHashMap<>();
-        for (String entry : options.option("initial-cluster").orElse("").split(",", -1)) {
-            String[] parts = entry.strip().split("=", 2);
-            if (parts.length == 2 && !parts[0].equals(name)) {
-                urlByName.putIfAbsent(parts[0], parts[1]);
-            }
-        }
-        return Optional.of(new ConfiguredMember(name, List.copyOf(urlByName.values())));
+        List<String> peerUrls =
+                InitialCluster.peerUrls(options.option("initial-cluster").orElse("")).entrySet().stream()
+                        .filter(member -> !member.getKey().equals(name))
+                        .map(member -> member.getValue().getFirst())
+                        .toList();
+        return Optional.of(new ConfiguredMember(name, peerUrls));
     }
 }

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -115,13 +116,12 @@ record MemberLocator(
     private List<String> initialPeerUrls(Predicate<String> name) throws Failure, InterruptedException {
         List<String> urls = new ArrayList<>();
         for (HostAccess voter : cluster.voters(host.partitionHosts())) {
-            for (String entry :
-                    discover(voter).option("initial-cluster").orElse("").split(",", -1)) {
-                String[] parts = entry.strip().split("=", 2);
-                if (parts.length == 2 && name.test(parts[0])) {
-                    urls.add(parts[1]);
-                }
-            }
+            InitialCluster.peerUrls(discover(voter).option("initial-cluster").orElse(""))
+                    .forEach((member, memberUrls) -> {
+                        if (name.test(member)) {
+                            urls.addAll(memberUrls);
+                        }
+                    });
         }
         return urls;
     }

@@ -1,15 +1,14 @@
 package dev.rappel.modules.etcd.restore;
 
+import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Matcher;
 
@@ -38,7 +37,7 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
      * @param inventory the addresses of the hosts that are not in the play, by name
      */
     static List<ExcludedMember> of(List<MemberToRestore> hosts, String initialCluster, Map<String, String> inventory) {
-        Set<String> seen = new HashSet<>(urlsByName(initialCluster).values().stream()
+        Set<String> seen = new HashSet<>(InitialCluster.peerUrls(initialCluster).values().stream()
                 .flatMap(List::stream)
                 .toList());
         hosts.stream()
@@ -60,16 +59,17 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
             }
         }
         for (MemberToRestore host : hosts) {
-            urlsByName(host.member().option("initial-cluster").orElse("")).forEach((name, urls) -> {
-                if (addUnseen(seen, urls)) {
-                    found.add(new ExcludedMember(
-                            name,
-                            urls.getFirst(),
-                            clientUrls(List.of(), urls.getFirst(), host),
-                            Source.CONFIGURATION,
-                            host));
-                }
-            });
+            InitialCluster.peerUrls(host.member().option("initial-cluster").orElse(""))
+                    .forEach((name, urls) -> {
+                        if (addUnseen(seen, urls)) {
+                            found.add(new ExcludedMember(
+                                    name,
+                                    urls.getFirst(),
+                                    clientUrls(List.of(), urls.getFirst(), host),
+                                    Source.CONFIGURATION,
+                                    host));
+                        }
+                    });
         }
         MemberToRestore first = hosts.getFirst();
         inventory.forEach((name, address) -> {
@@ -84,24 +84,13 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
     /** Whether a member of the old cluster is also in the new cluster, matched by ID or peer URL. */
     static boolean isIncluded(ListedMember member, List<MemberToRestore> hosts, String initialCluster) {
         return hosts.stream().anyMatch(host -> host.data().member().equals(Optional.of(member.id())))
-                || urlsByName(initialCluster).values().stream()
+                || InitialCluster.peerUrls(initialCluster).values().stream()
                         .anyMatch(urls -> !Collections.disjoint(urls, member.peerUrls()));
     }
 
     /** Adds a member's URLs, and returns whether all were new. */
     private static boolean addUnseen(Set<String> seen, List<String> urls) {
         return Collections.disjoint(seen, urls) && seen.addAll(urls);
-    }
-
-    static SequencedMap<String, List<String>> urlsByName(String initialCluster) {
-        SequencedMap<String, List<String>> urls = new LinkedHashMap<>();
-        for (String entry : initialCluster.split(",", -1)) {
-            String[] parts = entry.strip().split("=", 2);
-            if (parts.length == 2) {
-                urls.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
-            }
-        }
-        return urls;
     }
 
     /**

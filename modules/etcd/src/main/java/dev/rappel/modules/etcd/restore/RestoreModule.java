@@ -19,6 +19,7 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -107,7 +108,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         List<MemberToRestore> own = List.of(member);
         // Only the preflight knows the other hosts' member ids; here their names stand in for
         // those.
-        Set<String> names = ExcludedMember.urlsByName(args.members()).keySet();
+        Set<String> names = InitialCluster.peerUrls(args.members()).keySet();
         List<ExcludedMember> excluded = ExcludedMember.of(own, args.members(), Map.of()).stream()
                 .filter(other -> !names.contains(other.name()))
                 .toList();

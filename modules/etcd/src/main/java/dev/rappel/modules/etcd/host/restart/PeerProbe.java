@@ -5,11 +5,17 @@ import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.net.HttpExchange;
+import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.tls.TlsSettings;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
-import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +25,6 @@ import javax.net.ssl.SSLException;
 /** Opens a new connection to a peer URL and requests {@code /version}, as etcd's members do. */
 final class PeerProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     /**
      * The result for a connection that is closed after the handshake. etcd checks the client's address and the CRL at
@@ -88,20 +93,24 @@ final class PeerProbe {
         Thread watchdog = Thread.ofVirtual().start(() -> closeAfterTimeout(raw, new AtomicBoolean()));
         try {
             ByteChannel channel = url.tls() ? tls.over(raw, url.host(), url.port()) : raw;
-            // With HTTP/1.0 the body is not chunked, and ends with the connection.
-            channel.write(StandardCharsets.ISO_8859_1.encode("GET " + path + " HTTP/1.0\r\n\r\n"));
-            String[] response = new String(
-                            Channels.newInputStream(channel).readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8)
-                    .split("\r\n\r\n", 2);
-            return response.length == 2 && response[0].matches("(?s)HTTP/1\\.. 200.*")
-                    ? Optional.of(response[1])
-                    : Optional.empty();
+            HttpReply reply = HttpExchange.send(channel, getRequest(url, path));
+            return reply.status() == 200 ? Optional.of(reply.text()) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         } finally {
             watchdog.interrupt();
             close(raw);
         }
+    }
+
+    private static FullHttpRequest getRequest(Endpoint.Url url, String path) {
+        var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
+        request.headers().set(HttpHeaderNames.HOST, hostHeader(url));
+        return request;
+    }
+
+    private static String hostHeader(Endpoint.Url url) {
+        return url.host().contains(":") ? "[" + url.host() + "]" : url.host();
     }
 
     private static Result overTls(ByteChannel raw, Endpoint.Url url, TlsSettings tls) {
@@ -120,11 +129,10 @@ final class PeerProbe {
 
     /**
      * Sends the request and reads the response. With TLS 1.3, an alert about the client's certificate arrives in
-     * place of the response.
+     * place of the response, and must be read even if the write fails, which {@link HttpExchange} does not do.
      */
     private static Result request(ByteChannel channel, Endpoint.Url url, Result ifClosed) {
-        String host = url.host().contains(":") ? "[" + url.host() + "]" : url.host();
-        String request = "GET /version HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+        String request = "GET /version HTTP/1.1\r\nHost: " + hostHeader(url) + "\r\nConnection: close\r\n\r\n";
         try {
             channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.ISO_8859_1)));
         } catch (IOException closed) {
