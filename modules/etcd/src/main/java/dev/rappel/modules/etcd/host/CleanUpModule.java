@@ -49,7 +49,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
     }
 
     static final ModuleSpec<CleanUpArguments> SPEC = ModuleSpec.of("etcd.clean_up", CleanUpArguments.class, """
-        Removes what earlier etcd changes left on the host: backups of binaries, staged \
+        Removes files left on the host by earlier etcd changes: backups of binaries, staged \
         releases, backups of configuration files and certificates, data that a restore \
         staged or replaced, data of a removed member, and temporary files of interrupted \
         runs. Rollbacks need these files, so clean up only once the change is final.\
@@ -59,7 +59,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
           become: true
         """)
             .results(new DeclaredOutput(
-                    "size", ValueType.Simple.WHOLE, "The size of the remaining leftovers, in bytes."));
+                    "size", ValueType.Simple.WHOLE, "The total size of the remaining leftover files, in bytes."));
 
     private static final List<String> TLS_FILE_OPTIONS = Stream.of("", "peer-")
             .flatMap(

@@ -59,7 +59,7 @@ public final class ArchiveVersionReader {
         String version = wanted.written().replaceFirst("^v", "");
         if (isMinor(wanted)) {
             if (found.isEmpty()) {
-                throw Failure.of(Failure.Kind.INVALID, archive.file() + " does not identify its etcd patch release")
+                throw Failure.of(Failure.Kind.INVALID, archive.file() + " does not identify its etcd patch version")
                         .help("specify the full version, such as -e etcd_target=" + version + ".14");
             }
             if (MinorVersion.of(found.get()).equals(MinorVersion.of(wanted))) {

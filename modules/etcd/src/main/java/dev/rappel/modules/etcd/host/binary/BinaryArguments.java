@@ -16,9 +16,7 @@ public record BinaryArguments(
         @ExampleValue("3.6.14")
         VersionNumber version,
 
-        @Doc("The official release `.tar.gz` on the control machine. With `back` it is used only if the host has no"
-                + " previous etcd binary, or only one that may crash at startup: 3.7.0 to 3.7.3, after running"
-                + " 3.5.")
+        @Doc("The official release `.tar.gz` on the control machine. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE)
         Optional<String> archive,
@@ -28,8 +26,7 @@ public record BinaryArguments(
         @ExampleValue("true")
         boolean stage,
 
-        @Doc("`true`: roll back to the previous binaries. Binaries already at that minor version are kept, whatever"
-                + " their patch release; the others are restored from the copies saved when they were replaced.")
+        @Doc("`true`: roll back to the previous binaries. Binaries already at that minor version are kept, regardless of patch version; all other binaries are restored from their backups.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean back,

@@ -189,7 +189,7 @@ final class BinaryReplacement implements VersionReplacement {
                 .filter(h -> new VersionedDirectory(h).isRightOnlyFor(before, state.version()))
                 .map(h -> "; its directory "
                         + h
-                        + " is still named after the old version: to avoid that, point ExecStart at a symlink"
+                        + " is still named after the old version; to avoid this, point ExecStart at a symlink"
                         + " to the binary")
                 .orElse("");
     }

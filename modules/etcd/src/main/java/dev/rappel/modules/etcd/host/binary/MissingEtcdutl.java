@@ -54,7 +54,7 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
         return Act.quiet(
                         Act.Kind.CREATE,
                         path,
-                        version + ", needed to restore snapshots; mode, owner and group of " + etcd,
+                        version + ", needed to restore snapshots; same mode, owner and group as " + etcd,
                         MemberScripts.run("add-binary.sh", TIMEOUT, path, staged, etcd))
                 .detailing(Map.of("to", version));
     }

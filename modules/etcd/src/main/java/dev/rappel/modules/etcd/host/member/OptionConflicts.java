@@ -92,7 +92,7 @@ public final class OptionConflicts {
                                         flag.location().at(),
                                         written.substring(0, written.indexOf('=')),
                                         variable.get().location().at()),
-                        "remove one of the two"));
+                        "remove either the flag or the variable"));
             }
         }
         return Optional.empty();
@@ -185,8 +185,8 @@ public final class OptionConflicts {
                                         HTTP2_REQUIRED_SUITE.matcher(name).matches())
                 ? refused(
                         suites.get(),
-                        "HTTP/2 needs TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 or"
-                                + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256 among them")
+                        "HTTP/2 requires TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 or"
+                                + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256 in the list")
                 : Optional.empty();
     }
 

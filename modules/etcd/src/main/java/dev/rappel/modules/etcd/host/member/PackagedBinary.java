@@ -40,8 +40,8 @@ public record PackagedBinary(String path, String name, boolean held, String mana
     /** Returns a help line on how to prevent the package upgrade. */
     public String help() {
         return manager.equals("dpkg")
-                ? "keep the package from being upgraded: apt-mark hold " + name + "; or set etcd_allow_packaged: true"
-                : "keep the package from being upgraded: dnf versionlock add "
+                ? "prevent package upgrades: apt-mark hold " + name + "; or set etcd_allow_packaged: true"
+                : "prevent package upgrades: dnf versionlock add "
                         + name
                         + "; and set etcd_allow_packaged: true";
     }

@@ -167,9 +167,8 @@ public final class RestartBlockers {
                         s.written()
                                 + " ("
                                 + s.location().at()
-                                + "): with this option the member removes all others"
-                                + " from the cluster when it starts",
-                        "remove it; where only the running process still has it, restart" + " that member by hand"));
+                                + "): this option removes all other members from the cluster at startup",
+                        "remove the option; if it is set only in the running process, restart that member manually"));
     }
 
     private static Optional<HostProblem> wrongValue(DiscoveredMember member, MemberConfig config) {
@@ -187,7 +186,7 @@ public final class RestartBlockers {
                 .filter(m -> m.compareTo(NEEDS_MAPPING) >= 0)
                 .flatMap(_ -> config.setting("peer-transport-security"))
                 .map(s -> new HostProblem(
-                        s.location().at() + " is empty, which etcd rejects at startup", "remove it, or add its keys"));
+                        s.location().at() + " is empty, which etcd rejects at startup", "remove the empty section, or add its keys"));
     }
 
     /**
@@ -210,7 +209,7 @@ public final class RestartBlockers {
                 : Optional.of(new HostProblem(
                         "the member's data is in "
                                 + open.get().path()
-                                + ", but it would restart without it, in "
+                                + ", but after a restart the member would use "
                                 + next.get(),
                         "set its data-dir to " + open.get().path() + "; to move the data, stop the member first"));
     }

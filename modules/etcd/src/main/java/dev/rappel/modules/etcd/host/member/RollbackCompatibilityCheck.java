@@ -66,7 +66,7 @@ public final class RollbackCompatibilityCheck {
                         start.next().filter(v -> v.minor() > OLDEST.minor()).isPresent())
                 .map(previous -> new GuardVerdict.Denied(
                         "there is no safe rollback from 3.5 to " + previous,
-                        "fix what keeps the member from starting, start its unit, and run this playbook again",
+                        "fix the cause of the startup failure, start its unit, and run this playbook again",
                         ModuleCall.nothing()));
     }
 

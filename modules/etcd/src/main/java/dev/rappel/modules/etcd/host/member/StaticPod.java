@@ -34,7 +34,7 @@ public final class StaticPod implements Supervisor {
                                 + member.property("Manifest")
                                 + " and "
                                 + otherManifests.replace(" ", " and "),
-                        "move all but one out of that directory"));
+                        "move the extra manifests out of the manifest directory"));
     }
 
     /**

@@ -32,12 +32,11 @@ public final class V2KeysCheck {
     private static final String IN_LOG = "PUT\\032./[12]/|(QGET|POST|DELETE)\\032";
 
     private static final HostProblem PROBLEM = new HostProblem(
-            "it has v2 keys in its data or v2 requests in its WAL, so etcd " + LAST_V2_MINOR.next()
+            "the member's data contains v2 keys or its WAL contains v2 requests, so etcd " + LAST_V2_MINOR.next()
                     + " would not start",
             "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive,"
                     + " user remove, role remove), which requires enable-v2 on the members; then"
-                    + " restart all members without it and with a snapshot-count of 10, write 20 keys,"
-                    + " and run this again");
+                    + " restart all members without enable-v2 and with snapshot-count=10, write 20 keys, and run this playbook again");
 
     private V2KeysCheck() {}
 

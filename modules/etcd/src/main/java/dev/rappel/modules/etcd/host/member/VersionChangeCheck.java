@@ -112,7 +112,7 @@ public final class VersionChangeCheck {
         return member.readOnlyDirectory()
                 .map(directory -> new HostProblem(
                         "cannot write to " + directory + ", where etcd is installed",
-                        "make it writable: its file system is read-only, or its attributes" + " forbid it"));
+                        "make the directory writable: check for a read-only mount or restrictive file attributes"));
     }
 
     /** Reports a staging directory that is mounted noexec. */
@@ -121,7 +121,7 @@ public final class VersionChangeCheck {
                 .map(directory -> new HostProblem(
                         "cannot run binaries from "
                                 + directory
-                                + ", where new ones are staged: its file system is mounted with noexec",
+                                + ", where new releases are staged: its file system is mounted with noexec",
                         "remount it with exec, or mount a file system with exec at "
                                 + MemberScripts.STAGING_DIRECTORY));
     }
@@ -137,7 +137,7 @@ public final class VersionChangeCheck {
                 .toList();
         return runs && !rest.isEmpty() && !rest.contains(true)
                 ? Optional.of(new HostProblem(
-                        "its API server is the only one running, and would fail while the member is down",
+                        "this node's API server is the only one running and would fail while the member is down",
                         "start the API servers on the other control-plane nodes first"))
                 : Optional.empty();
     }
@@ -147,14 +147,14 @@ public final class VersionChangeCheck {
         Optional<DiscoveredMember.DataDirectory> data = member.dataDirectory(config);
         if (data.isEmpty() && config.parseError().isEmpty()) {
             found.add(new HostProblem(
-                    "its data directory " + config.value("data-dir").orElse("(not configured)") + " was not found",
+                    "the member's data directory " + config.value("data-dir").orElse("(not configured)") + " was not found",
                     "start the member once, or correct its data-dir"));
         }
         data.filter(d -> d.freeBytes() < d.dbBytes() * freeSpaceFactor)
                 .ifPresent(d -> found.add(new HostProblem(
-                        "only %s free at %s, where the database takes %s"
+                        "only %s free at %s, and the database size is %s"
                                 .formatted(mib(d.freeBytes()), d.path(), mib(d.dbBytes())),
-                        "free %s times the size of the database, or set etcd_free_space".formatted(freeSpaceFactor))));
+                        "free up disk space (required: %s times the database size), or set etcd_free_space".formatted(freeSpaceFactor))));
     }
 
     /** Whether the binaries of this minor version are already staged or installed. */

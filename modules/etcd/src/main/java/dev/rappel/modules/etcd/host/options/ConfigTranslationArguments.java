@@ -21,11 +21,10 @@ public record ConfigTranslationArguments(
         @ExampleValue("3.7")
         Optional<VersionNumber> from,
 
-        @Doc("The version to translate it for; a minor version is enough.") @ExampleValue("3.6.14")
+        @Doc("The target version of the translation; a minor version is sufficient.") @ExampleValue("3.6.14")
         VersionNumber to,
 
-        @Doc("Whether to translate options. `false` only restores the files saved when they were translated from"
-                + " the target version; use it for a stopped member whose options may be for either version.")
+        @Doc("Whether to translate options. `false` only restores the backups made when translating from the target version; use it for a stopped member that may be configured for either version.")
         @DefaultValue("true")
         @ExampleValue("false")
         boolean translate) {}

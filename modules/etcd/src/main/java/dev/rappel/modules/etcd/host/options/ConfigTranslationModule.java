@@ -46,7 +46,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                     EnvironmentFile and configuration file. Renames options, removes those that the \
                     target version does not support, and sets changed defaults explicitly. Refuses \
                     if dropping an option would be harmful. If the new binary is staged on the host, \
-                    it validates the result.\
+                    that binary validates the result.\
                     """, """
                     - name: Translate the configuration for 3.6
                       etcd.config:
@@ -144,7 +144,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
             acts.add(new Act(
                     existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
                     past.path(),
-                    (existedBefore ? "restored as it was for etcd " : "did not exist with etcd ") + to,
+                    (existedBefore ? "restored from the backup for etcd " : "did not exist with etcd ") + to,
                     Optional.of(new Act.Difference(
                             ConfigFileInstaller.text(text),
                             ConfigFileInstaller.text(past.before().orElse("")))),
@@ -240,7 +240,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                         new Value.Text("the configuration has changed since it was written for"
                                 + " etcd "
                                 + to
-                                + ", and may lack options that it had then: check "
+                                + " and may be missing some of the original options; compare with "
                                 + String.join(", ", kept)),
                         0));
     }

@@ -164,7 +164,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
             return new Change.Blocked<>(
                     "the database size is "
                             + QuantityText.size(database)
-                            + ", so with that quota the cluster would reject writes",
+                            + ", so the cluster would reject writes with the new quota",
                     "choose a larger quota-backend-bytes, or shrink the database first: etcd-defrag.yml",
                     Change.Lifted.BY_ACTS);
         }

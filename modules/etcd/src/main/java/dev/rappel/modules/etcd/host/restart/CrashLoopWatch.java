@@ -40,7 +40,7 @@ public final class CrashLoopWatch {
                 .strip()
                 .split(" ", 2);
         if (state[0].equals("failed")) {
-            throw failure(host, "it crashed, and systemd does not restart it");
+            throw failure(host, "it crashed, and systemd will not restart it");
         }
         // A pod's first ended container may be the one from before the reboot.
         int limit = staticPod ? MAX_CRASHES + 1 : MAX_CRASHES;

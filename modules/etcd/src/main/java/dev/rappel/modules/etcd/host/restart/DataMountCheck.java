@@ -60,11 +60,11 @@ public final class DataMountCheck {
 
     private static HostProblem problem(String kind, String mountPoint, String directory) {
         String lost = "after a reboot the member would start without its data in " + directory + ": ";
-        String override = "; if the host does boot with the data in place, set etcd_assume_mounted=true";
+        String override = "; if the data is mounted at boot in another way, set etcd_assume_mounted=true";
         return switch (kind) {
             case "memory" ->
                 new HostProblem(
-                        "the member's data is in memory (" + directory + ") and would be gone after a reboot",
+                        "the member's data is in memory (" + directory + ") and would be lost on reboot",
                         "move it to a disk first, or replace the member: etcd-replace-member.yml");
             case "manual" ->
                 new HostProblem(
@@ -76,8 +76,8 @@ public final class DataMountCheck {
                         "correct /etc/fstab" + override);
             default ->
                 new HostProblem(
-                        lost + "/etc/fstab mounts " + mountPoint + " over it, which is not mounted now",
-                        "remove the entry, or move the data there" + override);
+                        lost + "the /etc/fstab entry for " + mountPoint + " is not mounted now and would hide the data",
+                        "remove the entry, or move the data to that file system" + override);
         };
     }
 }

@@ -37,7 +37,7 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
 
     public static final ModuleSpec<MemberRebootArguments> SPEC = ModuleSpec.of(
                     "etcd.reboot", MemberRebootArguments.class, """
-                    Reboots a member's host, like `reboot`. Right before, the guard checks that the \
+                    Reboots a member's host, like `reboot`. Before the reboot, the guard checks that the \
                     cluster keeps its quorum and transfers leadership. The task ends once the member \
                     is serving again. Refuses to reboot if the member is not enabled at boot, or \
                     would not start with the files on disk.\

@@ -63,7 +63,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                     Ensures that the member is serving with the binary and configuration on disk. \
                     Restarts it only if either has changed, and starts it if it is stopped. Right \
                     before the stop, the guard checks that the cluster keeps its quorum and \
-                    transfers leadership. If the new process does not serve, the reason is read from \
+                    transfers leadership. If the new process fails to start, the reason is read from \
                     its journal. Services that require the member are stopped with it and started \
                     again before the task ends.\
                     """, """
@@ -464,8 +464,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 ? Optional.empty()
                 : note("etcd is started by "
                         + scripts.getFirst()
-                        + ", and changes to what the script reads may go unnoticed:"
-                        + " after such a change restart with -e etcd_restart_all=true");
+                        + ", so changes to the script's inputs may not be detected; after such a change, restart with -e etcd_restart_all=true");
     }
 
     private static Optional<Message> note(String text) {

@@ -54,10 +54,10 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
 
     public static final ModuleSpec<MemberStopArguments> SPEC = ModuleSpec.of(
                     "etcd.stop", MemberStopArguments.class, """
-                    Stops the member. Right before, the guard checks that the cluster keeps its \
+                    Stops the member. Before the stop, the guard checks that the cluster keeps its \
                     quorum and transfers leadership. The interruption lasts until `etcd.start` or \
-                    `systemd` starts the member, and with it the services that require it. A \
-                    rollback starts the previous binary, unless that can no longer read the data. \
+                    `systemd` starts the member, along with its dependent services. A \
+                    rollback starts the previous binary, unless it can no longer read the data. \
                     Static pods are not supported.\
                     """, """
                     - name: Stop the member
@@ -106,9 +106,9 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
         Optional<Step> stop = member.supervisor().stop(member, timeouts(member, call));
         if (stop.isEmpty()) {
             return new Change.Blocked<>(
-                    "the member is a static pod, which the kubelet would start again at once",
+                    "the member is a static pod, which the kubelet would restart immediately",
                     "remove this task: `etcd.binary` and `etcd.config` prepare a new manifest, and `etcd.start`"
-                            + " restarts the pod with it");
+                            + " uses it to restart the pod");
         }
         if (!state.running()) {
             return new Change.None<>();

@@ -228,16 +228,15 @@ public final class PeerConnections {
                         voter.id(),
                         new ClusterProblem(
                                 name,
-                                "it is serving, but new peer connections fail (" + describe(evidence) + ")",
-                                "fix it first, with -l " + name + " if it needs a restart: " + help(host)));
+                                "the member is serving, but new peer connections fail (" + describe(evidence) + ")",
+                                "fix this member first (use -l " + name + " if it needs a restart): " + help(host)));
             }
         }
         return isolated;
     }
 
     private String help(HostAccess host) {
-        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the member that refuses"
-                + " logs the reason: journalctl -u "
+        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the rejecting member logs the reason: journalctl -u "
                 + connections.of(host).unit()
                 + " | grep 'rejected connection'";
     }
@@ -263,7 +262,7 @@ public final class PeerConnections {
             if (!broken.isEmpty() && time.isOver()) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
-                                "etcd on " + host.name() + " and its peers cannot open new connections")
+                                "etcd on " + host.name() + " cannot establish new connections with its peers")
                         .why(describe(broken))
                         .help(help(host));
             }

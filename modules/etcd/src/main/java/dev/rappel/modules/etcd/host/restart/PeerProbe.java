@@ -32,8 +32,7 @@ final class PeerProbe {
      */
     private static final PeerHandshake.Refusal CLOSED = new PeerHandshake.Refusal(
             PeerHandshake.Refused.THIS_ONE,
-            "connection closed after the TLS handshake: the certificate does not name the address that the host calls"
-                    + " from, or peer-crl-file revokes it or cannot be parsed",
+            "connection closed after the TLS handshake: the certificate's SANs do not include the host's source address, the certificate is revoked, or peer-crl-file cannot be parsed",
             PeerHandshake.Cause.CLOSED);
 
     sealed interface Result {}

@@ -71,7 +71,7 @@ public final class RevocationListCheck {
         return content[0] == DER_SEQUENCE
                 ? Optional.empty()
                 : Optional.of(new HostProblem(
-                        file + " is PEM, and etcd " + minor + " reads it only as DER" + effect,
+                        file + " is in PEM format, but etcd " + minor + " supports only DER" + effect,
                         "convert it; older versions read DER too, and no restart is needed: openssl crl -in %1$s -outform DER -out %1$s.der && cat %1$s.der > %1$s"
                                 .formatted(path)));
     }

@@ -97,7 +97,7 @@ public final class StartupFilesCheck {
                 .out()
                 .lines()
                 .map(path -> new HostProblem(
-                        path + " cannot be read by the member's user: it would not" + " start again",
+                        path + " cannot be read by the member's user, so etcd would fail to restart",
                         "check its owner and mode, and those of its parent directories"))
                 .forEach(found::add);
     }
@@ -124,9 +124,9 @@ public final class StartupFilesCheck {
             }
             found.add(new HostProblem(
                     key.get().name()
-                            + " is not the key of "
+                            + " does not match the certificate "
                             + cert.orElseThrow().name()
-                            + ": etcd would not start with them",
+                            + ", so etcd would not start",
                     "install a matching certificate and key"));
         } catch (Failure unusable) {
             found.add(unusable(unusable));
@@ -138,7 +138,7 @@ public final class StartupFilesCheck {
         Instant end = certificate.getNotAfter().toInstant();
         if (end.isBefore(Instant.now())) {
             found.add(new HostProblem(
-                    path + " expired on " + end + ": the other members would refuse it after a restart",
+                    path + " expired on " + end + ": the other members would reject it after a restart",
                     "renew it; the member reloads it without a restart"));
         }
     }
@@ -154,7 +154,7 @@ public final class StartupFilesCheck {
 
     private static HostProblem unusable(Failure why) {
         return new HostProblem(
-                why.getMessage() + "; etcd would not start with it",
+                why.getMessage() + "; etcd would not start with this file",
                 why.help().isEmpty() ? "replace it with a valid one" : why.help());
     }
 
@@ -172,8 +172,8 @@ public final class StartupFilesCheck {
                             + file.orElseThrow().name()
                             + " expired on "
                             + all.getLast().getNotAfter().toInstant()
-                            + ": after a restart the member would trust no peer",
-                    "replace it with etcd-renew-certificates.yml"));
+                            + ": after a restart the member would not trust any peer",
+                    "run etcd-renew-certificates.yml to replace the CA"));
         }
         return valid;
     }
@@ -201,7 +201,7 @@ public final class StartupFilesCheck {
     private HostProblem refused(String other, String unit, PeerHandshake.Refusal refusal) {
         if (refusal.who() == PeerHandshake.Refused.THE_OTHER) {
             return new HostProblem(
-                    "%s does not match the certificate of %s (%s): after a restart the two could not connect"
+                    "%s does not match the certificate of %s (%s): the two members would fail to connect after a restart"
                             .formatted(pathOrName(PEER + "trusted-ca-file"), other, refusal.why()),
                     RENEWAL_HELP);
         } else if (refusal.cause() == PeerHandshake.Cause.EXPIRED) {
@@ -212,7 +212,7 @@ public final class StartupFilesCheck {
                             + " few seconds");
         }
         return new HostProblem(
-                "%s refuses %s (%s): the other members would refuse it after a restart"
+                "%s rejects %s (%s): the other members would reject this member after a restart"
                         .formatted(other, pathOrName(PEER + "cert-file"), refusal.why()),
                 refusal.cause() == PeerHandshake.Cause.CLOSED
                         ? "see the reason on " + other + ": journalctl -u " + unit + " | grep 'rejected connection'"

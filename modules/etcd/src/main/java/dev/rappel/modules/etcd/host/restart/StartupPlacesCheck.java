@@ -91,7 +91,7 @@ public final class StartupPlacesCheck {
         return switch (fields[0]) {
             case "log" ->
                 new HostProblem(
-                        "the member's WAL is in " + fields[1] + ", but it would restart without it, in " + walDirectory,
+                        "the member's WAL is in " + fields[1] + ", but after a restart the member would use " + walDirectory,
                         "set its wal-dir to " + fields[1] + "; to move the WAL, stop the member first");
             case "absent" -> unbindable(fields[1] + ", which is not an address of this host");
             default -> unbindable("port " + fields[1].replaceFirst(" ", ", where ") + " is already listening");
@@ -100,7 +100,7 @@ public final class StartupPlacesCheck {
 
     private static HostProblem unbindable(String where) {
         return new HostProblem(
-                "the member is configured to listen on " + where + ": it would not start again",
-                "correct its listen-…-urls");
+                "the member is configured to listen on " + where + ", so it would fail to restart",
+                "correct the member's listen-*-urls options");
     }
 }
