@@ -89,7 +89,7 @@ final class CelErrorText {
         if (message.startsWith("expression does not select a field")) {
             return Optional.of(Diagnostic.error(
                             ExpressionErrorCode.WRONG_TYPES,
-                            "`has` takes a field, such as `thing.field`; a" + " declared name always exists",
+                            "`has` requires a field selection, such as `object.field`; a declared variable is always defined",
                             span)
                     .help("remove `has(…)`"));
         }
@@ -243,7 +243,7 @@ final class CelErrorText {
 
     private Diagnostic field(String name, Optional<CelExpr> node, SourceSpan span) {
         Diagnostic error =
-                Diagnostic.error(ExpressionErrorCode.UNKNOWN_FIELD, "there is no field `" + name + "`", span);
+                Diagnostic.error(ExpressionErrorCode.UNKNOWN_FIELD, "unknown field `" + name + "`", span);
         List<String> known = node.filter(n -> n.exprKind().getKind() == CelExpr.ExprKind.Kind.SELECT)
                 .flatMap(n -> typeOf(n.select().operand()))
                 .map(CelErrorText::fieldNames)

@@ -62,7 +62,7 @@ final class CelFunctions {
         throw new EvaluationError(
                 ExpressionErrorCode.MIXED_KINDS,
                 left + " cannot be compared with " + right,
-                "convert one of them first: `string(…)`, `int(…)` or `version(…)`");
+                "convert one operand first: `string(…)`, `int(…)` or `version(…)`");
     }
 
     private static boolean equal(Object a, Object b) {

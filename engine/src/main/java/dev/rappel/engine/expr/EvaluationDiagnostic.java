@@ -61,7 +61,7 @@ final class EvaluationDiagnostic {
                         .note("one evaluation is limited to " + CelDialect.MAX_STEPS + " iterations");
             case OVERLOAD_NOT_FOUND ->
                 Diagnostic.error(ExpressionErrorCode.MIXED_KINDS, "these values have incompatible types", span)
-                        .help("convert one of them first: `string(…)`, `int(…)` …");
+                        .help("convert one operand first: `string(…)`, `int(…)` …");
             default -> Diagnostic.error(ExpressionErrorCode.FAILED, "this expression could not be evaluated", span);
         };
     }
@@ -72,7 +72,7 @@ final class EvaluationDiagnostic {
                 ? "there is no `" + key.group(1) + "` in this mapping"
                 : "this mapping has no such key";
         return Diagnostic.error(ExpressionErrorCode.NOT_THERE, title, span)
-                .help("check first: `has(thing.field) && …`");
+                .help("check first: `has(object.field) && …`");
     }
 
     private SourceSpan span(Throwable failure) {

@@ -40,7 +40,7 @@ final class ExpressionHints {
             Map.entry("match", "`text.matches('regular expression')`"),
             Map.entry("search", "`text.matches('regular expression')`"),
             Map.entry("find", "`text.contains('…')`"),
-            Map.entry("get", "`has(thing.field) ? thing.field : 'otherwise'`"),
+            Map.entry("get", "`has(object.field) ? object.field : 'otherwise'`"),
             Map.entry("semver", "`version('…')`"),
             Map.entry("lower", "`text.matches('(?i)…')`, which ignores case"),
             Map.entry("upper", "`text.matches('(?i)…')`, which ignores case"),
@@ -55,8 +55,8 @@ final class ExpressionHints {
             Map.entry("float", "`double(…)`"),
             Map.entry("string", "`string(…)`"),
             Map.entry("bool", "`bool(…)`"),
-            Map.entry("default", "`has(thing.field) ? thing.field : 'otherwise'`"),
-            Map.entry("d", "`has(thing.field) ? thing.field : 'otherwise'`"),
+            Map.entry("default", "`has(object.field) ? object.field : 'otherwise'`"),
+            Map.entry("d", "`has(object.field) ? object.field : 'otherwise'`"),
             Map.entry("version", "`version(…) >= version('3.6')`"),
             Map.entry("version_compare", "`version(…) >= version('3.6')`"),
             Map.entry("select", "`list.filter(x, …)`"),
@@ -67,8 +67,8 @@ final class ExpressionHints {
             Map.entry("last", "`list[size(list) - 1]`"));
 
     private static final Map<String, String> TESTS = Map.ofEntries(
-            Map.entry("defined", "`has(thing.field)`"),
-            Map.entry("undefined", "`!has(thing.field)`"),
+            Map.entry("defined", "`has(object.field)`"),
+            Map.entry("undefined", "`!has(object.field)`"),
             Map.entry("none", "`thing == null`"),
             Map.entry("true", "the name alone"),
             Map.entry("false", "`!name`"),

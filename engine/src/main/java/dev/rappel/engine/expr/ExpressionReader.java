@@ -130,8 +130,8 @@ final class ExpressionReader {
             return error.help("test its size: `size(…) > 0`");
         }
         return switch (result.kind()) {
-            case STRING -> error.help("compare it: `… == 'word'`, or `… != ''`");
-            case INT, UINT, DOUBLE -> error.help("compare it: `… > 0`");
+            case STRING -> error.help("add a comparison: `… == 'word'`, or `… != ''`");
+            case INT, UINT, DOUBLE -> error.help("add a comparison: `… > 0`");
             default -> error;
         };
     }
@@ -191,8 +191,7 @@ final class ExpressionReader {
                             ExpressionErrorCode.UNKNOWN_FUNCTION,
                             "the argument of `has` must be a field selection",
                             layout.span(layout.call(range)))
-                    .help("write `has(thing.field)`; to make a variable optional, give it a value in the play's"
-                            + " `defaults` and compare with that");
+                    .help("write `has(object.field)`; for an optional variable, set a default in the play's `defaults` and test for that value");
         }
         if (message.startsWith("For input string") || message.contains("out of range")) {
             return error(ExpressionErrorCode.SYNTAX, "this number is too large", span)

@@ -215,8 +215,8 @@ final class NameCheck {
         all.addAll(MACROS);
         Diagnostic error = MACROS.contains(name)
                 ? Diagnostic.error(ExpressionErrorCode.UNKNOWN_FUNCTION, "`" + name + "` is called incorrectly", word)
-                        .help(name.equals("has") ? "write `has(thing.field)`" : "write `list." + name + "(x, …)`")
-                : Diagnostic.error(ExpressionErrorCode.UNKNOWN_FUNCTION, "there is no function `" + name + "`", word)
+                        .help(name.equals("has") ? "write `has(object.field)`" : "write `list." + name + "(x, …)`")
+                : Diagnostic.error(ExpressionErrorCode.UNKNOWN_FUNCTION, "unknown function `" + name + "`", word)
                         .help(DidYouMean.closest(name, all)
                                 .map(m -> "did you mean `" + m + "`?")
                                 .orElse("common functions: " + ticked(COMMON)));

@@ -100,7 +100,7 @@ final class GroupAndHostVarsReader {
         List<InventoryVariable> variables = VariableFile.read(file, found);
         found.sorted().stream()
                 .map(d -> d.code() == InventoryErrorCode.ENCRYPTED
-                        ? d.asWarning().note("a playbook that uses its variables is rejected")
+                        ? d.asWarning().note("a playbook that uses variables from this file will be rejected")
                         : d)
                 .forEach(problems::add);
         return variables;

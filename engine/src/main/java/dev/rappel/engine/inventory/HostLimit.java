@@ -75,7 +75,7 @@ public record HostLimit(HostPattern pattern) {
                             InventoryErrorCode.BAD_LIMIT_FILE,
                             "the limit file `" + source.get().name() + "` lists no hosts",
                             source.get().span(0, 0))
-                    .note("an empty limit would not limit anything")
+                    .note("an empty limit would select all hosts")
                     .help("list one name or pattern per line"));
             return false;
         }

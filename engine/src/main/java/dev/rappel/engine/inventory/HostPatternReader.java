@@ -189,7 +189,7 @@ final class HostPatternReader {
                     piece.from(),
                     piece.to(),
                     "missing name after `" + text.charAt(piece.from()) + "`",
-                    "put a host or group name directly after it");
+                    "add a host or group name directly after the operator");
             return Optional.empty();
         }
         if (name.startsWith("~")) {
@@ -217,7 +217,7 @@ final class HostPatternReader {
         String regex = name.substring(1);
         try {
             if (regex.isEmpty()) {
-                throw new PatternSyntaxException("it is empty and matches every name", regex, -1);
+                throw new PatternSyntaxException("an empty expression matches every name", regex, -1);
             }
             NameRegex.of(regex);
             return Optional.of(new Part(

@@ -120,7 +120,7 @@ final class IniInventoryReader {
                     Diagnostic.error(InventoryErrorCode.BAD_SECTION, "unknown section type `" + kind + "`", bad);
             problems.add(
                     isDigits(kind)
-                            ? unknown.help("write a host with a port without brackets: `" + name + ":" + kind + "`")
+                            ? unknown.help("for a host with a port, omit the brackets: `" + name + ":" + kind + "`")
                             : unknown.help(
                                     "write `[" + name + "]`, `[" + name + ":children]` or `[" + name + ":vars]`"));
             return;
@@ -184,7 +184,7 @@ final class IniInventoryReader {
                     .help(
                             quote
                                     ? "close the quote on the same line, or escape it with a backslash"
-                                    : "remove it, or escape it with a second backslash"));
+                                    : "remove the backslash, or escape it with a second one"));
             return;
         }
         HostLineSplitter.Word name = split.words().getFirst();
@@ -230,7 +230,7 @@ final class IniInventoryReader {
                         InventoryErrorCode.HASH_IN_VALUE,
                         "`#` starts a comment, so the rest is not part of the value",
                         cut)
-                .note(secret ? "the secret ends before the `#`" : "the value is `" + value + "`")
+                .note(secret ? "the secret is truncated at the `#`" : "the value is `" + value + "`")
                 .help("quote the value to keep it (`name=\"a#b\"`), or put a space before the comment"));
     }
 
@@ -272,7 +272,7 @@ final class IniInventoryReader {
                             "`" + name + "` is set twice on this line; the last value is used",
                             place)
                     .related(first, "first set here")
-                    .help("remove one of them"));
+                    .help("remove the duplicate"));
         }
         InventoryVariable variable =
                 variable(name, value, place, word.part(equals + 1, word.text().length()));

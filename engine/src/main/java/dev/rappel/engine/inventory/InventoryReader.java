@@ -160,7 +160,7 @@ public final class InventoryReader {
                                 host.declared)
                         .note("in a pattern, the name refers to the host");
                 SourceSpan span = group.declared;
-                problems.add((span == null ? both : both.related(span, "the group")).help("rename one of them"));
+                problems.add((span == null ? both : both.related(span, "the group")).help("rename the host or the group"));
             }
         }
     }
@@ -271,8 +271,8 @@ public final class InventoryReader {
     }
 
     private static Diagnostic notRun(Diagnostic program, String name) {
-        return program.note("dynamic inventories are not run")
-                .help("run it yourself and pass its output: `"
+        return program.note("dynamic inventory scripts are not executed")
+                .help("run the script manually and pass its output: `"
                         + (name.contains("/") ? "" : "./")
                         + name
                         + " --list > hosts.json`, then `-i hosts.json`");

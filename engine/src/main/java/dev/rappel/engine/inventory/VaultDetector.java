@@ -44,7 +44,7 @@ public final class VaultDetector {
         return isEncrypted(file)
                 ? Optional.of(Diagnostic.error(
                                 InventoryErrorCode.ENCRYPTED, "`" + file + "` is encrypted with ansible-vault", span)
-                        .note("the host would receive the file still encrypted")
+                        .note("the file would be copied to the host without being decrypted")
                         .help("decrypt it into a file that only you can read:"
                                 + " `ansible-vault decrypt --output FILE "
                                 + file

@@ -35,7 +35,7 @@ final class JinjaHints {
     /** Returns the diagnostic for a tag whose content is not a valid name. */
     static Diagnostic in(String content, SourceSpan span) {
         if (content.length() > MAX_LENGTH) {
-            return Diagnostic.error(TemplateErrorCode.BAD_NAME, "this is too long to be a name", span);
+            return Diagnostic.error(TemplateErrorCode.BAD_NAME, "this variable name is too long", span);
         }
         if (content.isEmpty()) {
             return Diagnostic.error(TemplateErrorCode.BAD_NAME, "this tag has no name", span)
@@ -107,7 +107,7 @@ final class JinjaHints {
                         + " declared type");
             case "to_json", "to_nice_json", "to_yaml", "to_nice_yaml" ->
                 error.help("write the structure literally, with a tag for each value");
-            default -> error.help("store the result in a variable and use that here");
+            default -> error.help("store the result in a variable and reference the variable here");
         };
     }
 

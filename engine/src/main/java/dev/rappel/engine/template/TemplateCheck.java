@@ -232,7 +232,7 @@ final class TemplateCheck {
             problems.add(type instanceof ValueType.Items ? error.help(JinjaHints.THROUGH_LIST) : error);
             return;
         }
-        problems.add(error(TemplateErrorCode.UNKNOWN_FIELD, "there is no field `" + field + "`", name)
+        problems.add(error(TemplateErrorCode.UNKNOWN_FIELD, "unknown field `" + field + "`", name)
                 .help(DidYouMean.closest(field, fields.fields().keySet())
                         .map(f -> "did you mean `" + f + "`?")
                         .orElse("available fields: `"

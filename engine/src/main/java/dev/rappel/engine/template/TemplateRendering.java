@@ -110,7 +110,7 @@ final class TemplateRendering {
                         TemplateErrorCode.NO_VALUE,
                         name,
                         "there is no `" + name.path() + "`: the task that registers it was skipped",
-                        "check for that first: `when: \"!" + first + ".skipped\"`")
+                        "add a condition: `when: \"!" + first + ".skipped\"`")
                 : new RenderFailure(
                         TemplateErrorCode.NO_VALUE,
                         name,

@@ -45,7 +45,7 @@ public final class AllowedCharacters {
     private static Diagnostic hidden(int c, SourceSpan span) {
         return Diagnostic.error(SourceErrorCode.HIDDEN_CHARACTER, "invisible character " + name(c), span)
                 .label("the character is here")
-                .note("it makes the file look different from what a program reads")
+                .note("invisible characters can make the displayed text differ from the parsed text")
                 .help("delete it, or write it in a double-quoted YAML string as " + escape(c));
     }
 

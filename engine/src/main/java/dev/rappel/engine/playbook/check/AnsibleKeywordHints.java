@@ -32,7 +32,7 @@ public final class AnsibleKeywordHints {
 
     private static final String FAILURE_STOPS =
             "the first failure stops the run and rolls back the change in progress on that"
-                    + " host; this cannot be switched off";
+                    + " host; this cannot be disabled";
 
     private static final String SECRETS =
             "mark the value with `!secret`, or list the variable in the play's `secrets`, to mask it in all output";
@@ -40,14 +40,14 @@ public final class AnsibleKeywordHints {
     private static final String CONNECTION =
             "connection settings belong in the inventory (`ansible_user`, `ansible_port`, …) or in your ~/.ssh/config";
 
-    private static final String ONLY_SUDO = "leave it out: sudo is the only way to become another user";
+    private static final String ONLY_SUDO = "remove this keyword: sudo is the only supported become method";
 
     private static final String FACTS = "to use facts such as `host.os`, add a `- facts:` task first";
 
     private static final String LOOPS = "write `loop:` with a list; each element is `{{item}}`";
 
     private static final String NO_CHECK_MODE =
-            "use `rappel plan`, which previews `rappel run` for every module; tasks need no keyword for it";
+            "use `rappel plan` for a dry run; every module supports it without a task keyword";
 
     private static final String ROLES = "move the tasks to a separate file and use `include_tasks: FILE`";
 
@@ -57,14 +57,14 @@ public final class AnsibleKeywordHints {
             Map.entry("roles", ROLES),
             Map.entry(
                     "pre_tasks",
-                    "tasks run in the order written: put these first in `tasks`, or in a separate play before this"
+                    "tasks run in the order written: put these tasks at the start of `tasks`, or in a separate play before this"
                             + " one"),
             Map.entry(
                     "post_tasks",
-                    "tasks run in the order written: put these last in `tasks`, or in a separate play after this one"),
-            Map.entry("gather_subset", "leave it out; " + FACTS),
-            Map.entry("gather_timeout", "leave it out; " + FACTS),
-            Map.entry("fact_path", "leave it out: facts come from modules"),
+                    "tasks run in the order written: put these tasks at the end of `tasks`, or in a separate play after this one"),
+            Map.entry("gather_subset", "remove this keyword; " + FACTS),
+            Map.entry("gather_timeout", "remove this keyword; " + FACTS),
+            Map.entry("fact_path", "remove this keyword: facts are only gathered by modules"),
             Map.entry("order", "set it under `strategy`, as an expression: `strategy: {order: inventory_hostname}`"),
             Map.entry("max_fail_percentage", FAILURE_STOPS),
             Map.entry("any_errors_fatal", FAILURE_STOPS),
@@ -78,7 +78,7 @@ public final class AnsibleKeywordHints {
             Map.entry("port", CONNECTION),
             Map.entry("connection", CONNECTION),
             Map.entry("become_method", ONLY_SUDO),
-            Map.entry("become_flags", "leave it out: sudo's options cannot be changed"),
+            Map.entry("become_flags", "remove this keyword: sudo's options cannot be changed"),
             Map.entry("become_exe", ONLY_SUDO),
             Map.entry("sudo", "write `become: true`"),
             Map.entry("vars_prompt", "pass the values with `-e NAME=VALUE` or `-e @FILE`"),
@@ -99,7 +99,7 @@ public final class AnsibleKeywordHints {
             Map.entry("block", NO_BLOCKS),
             Map.entry(
                     "rescue",
-                    "leave it out: when a task fails, modules roll back what they" + " changed; " + FAILURE_STOPS),
+                    "remove this keyword: when a task fails, modules roll back what they" + " changed; " + FAILURE_STOPS),
             Map.entry("always", "put the follow-up tasks in a separate play; " + FAILURE_STOPS),
             Map.entry("ignore_errors", FAILURE_STOPS),
             Map.entry("ignore_unreachable", "set it on the play"),
@@ -117,32 +117,32 @@ public final class AnsibleKeywordHints {
             Map.entry("action", "write the module's name as the key: `copy: {…}`"),
             Map.entry(
                     "local_action",
-                    "every task runs on a host of the inventory; do local work before or after the run"),
+                    "every task runs on a host of the inventory; run local commands before or after the run"),
             Map.entry("environment", "pass it to the module: `command: {environment: …}`"),
             Map.entry("no_log", SECRETS),
             Map.entry("check_mode", NO_CHECK_MODE),
             Map.entry("diff", NO_CHECK_MODE),
             Map.entry(
                     "async",
-                    "leave it out: tasks do not run in the background; give the" + " module a longer `deadline`"),
+                    "remove this keyword: tasks do not run in the background; give the" + " module a longer `deadline`"),
             Map.entry(
                     "poll",
-                    "leave it out: tasks do not run in the background; give the" + " module a longer `deadline`"),
+                    "remove this keyword: tasks do not run in the background; give the" + " module a longer `deadline`"),
             Map.entry("throttle", "write `strategy: {serial: N}` on the play"),
             Map.entry("serial", "write `strategy: {serial: N}` on the play"),
             Map.entry("timeout", "set `deadline` on the module"),
             Map.entry("connection", CONNECTION),
             Map.entry("remote_user", CONNECTION),
             Map.entry("port", CONNECTION),
-            Map.entry("delegate_facts", "leave it out: facts always belong to the host that they were read from"),
+            Map.entry("delegate_facts", "remove this keyword: facts are always stored for the host they were gathered from"),
             Map.entry("become_method", ONLY_SUDO),
-            Map.entry("become_flags", "leave it out: sudo's options cannot be changed"),
+            Map.entry("become_flags", "remove this keyword: sudo's options cannot be changed"),
             Map.entry("become_exe", ONLY_SUDO),
             Map.entry("sudo", "write `become: true`"),
             Map.entry("module_defaults", "write the arguments on each task, or use `vars`"),
             Map.entry("collections", "modules are named without a collection"),
             Map.entry("debugger", "there is no debugger; `rappel plan` shows every step"),
-            Map.entry("hosts", "hosts belong to a play; a task runs on all hosts of its play"),
+            Map.entry("hosts", "set `hosts` on the play; a task runs on all hosts of its play"),
             Map.entry("tasks", "tasks cannot be nested; use `include_tasks: FILE`"),
             Map.entry("secrets", "write `secrets` on the play"),
             Map.entry("strategy", "write `strategy` on the play"),
@@ -150,7 +150,7 @@ public final class AnsibleKeywordHints {
             Map.entry("include_vars", "write `vars_files` on the play"),
             Map.entry("import_role", ROLES),
             Map.entry("include_role", ROLES),
-            Map.entry("meta", "leave it out: there are no handlers to flush and no inventory to" + " refresh"));
+            Map.entry("meta", "remove this task: there are no handlers to flush and no inventory to" + " refresh"));
 
     private static final String SERVICE = "use `systemd`";
     private static final String APT_SOURCE =
@@ -200,14 +200,14 @@ public final class AnsibleKeywordHints {
             Map.entry("pip", "use `command: {argv: [pip, install, …], unless: …}`"),
             Map.entry("replace", "use `lineinfile` with `regexp`, or manage the whole file with `template` or `copy`"),
             Map.entry("assemble", "manage the whole file with `template` or `copy`"),
-            Map.entry("ping", "`rappel facts` shows whether hosts can be reached"),
+            Map.entry("ping", "use `rappel facts` to check that hosts are reachable"),
             Map.entry(
                     "wait_for_connection",
-                    "leave it out: an unreachable host stops the play; to wait for a port, use `wait_for`"),
+                    "remove this task: an unreachable host stops the play; to wait for a port, use `wait_for`"),
             Map.entry("slurp", read("cat FILE")),
             Map.entry("fetch", read("cat FILE")),
             Map.entry("find", read("find DIRECTORY -name …")),
-            Map.entry("mount", "`copy` a unit such as /etc/systemd/system/srv-data.mount, then `systemd`"),
+            Map.entry("mount", "`copy` a unit such as /etc/systemd/system/srv-data.mount, then start it with `systemd`"),
             Map.entry("hostname", "use `command: {cmd: hostnamectl set-hostname NAME, unless: …}`"),
             Map.entry("timezone", "use `command: {cmd: timedatectl set-timezone ZONE, unless: …}`"),
             Map.entry("authorized_key", "use `lineinfile: {path: /home/NAME/.ssh/authorized_keys, line: …}`"),
@@ -217,59 +217,59 @@ public final class AnsibleKeywordHints {
             Map.entry("include_vars", "write `vars_files` on the play"),
             Map.entry("group_by", "use inventory groups and `when`"),
             Map.entry("add_host", "define hosts in the inventory"),
-            Map.entry("meta", "leave it out: there are no handlers to flush and no inventory to" + " refresh"),
+            Map.entry("meta", "remove this task: there are no handlers to flush and no inventory to" + " refresh"),
             Map.entry("cron", "use a systemd timer: install the unit with `copy`, then start it with `systemd`"),
             Map.entry("git", "clone the repository on this machine and use `copy`"));
 
-    private static final String ATOMIC_WRITE = "leave it out: files are always replaced atomically";
-    private static final String NO_BACKUP = "leave it out: the previous file is kept until the run ends";
-    private static final String MUSTACHE = "templates are Mustache: `{{name}}`, `{{#list}}…{{/list}}`";
+    private static final String ATOMIC_WRITE = "remove this argument: files are always replaced atomically";
+    private static final String NO_BACKUP = "remove this argument: the previous file is kept until the run ends";
+    private static final String MUSTACHE = "templates use Mustache syntax: `{{name}}`, `{{#list}}…{{/list}}`";
 
-    private static final String ONLY_LOCAL = "leave it out: only local users and groups are managed";
+    private static final String ONLY_LOCAL = "remove this argument: only local users and groups are managed";
     private static final String REMOVAL =
-            "leave it out: a user or group that is in use is never removed; free it in an earlier task";
-    private static final String ONLY_UNITS = "leave it out: only systemd services are supported";
-    private static final String SIGNED = "leave it out: signature checks follow the host's repository settings";
+            "remove this argument: a user or group that is in use is never removed; stop using it in an earlier task";
+    private static final String ONLY_UNITS = "remove this argument: only systemd services are supported";
+    private static final String SIGNED = "remove this argument: signature checks follow the host's repository settings";
     private static final String HELD =
-            "leave it out: held packages stay unchanged until released, for example with `apt-mark unhold`";
+            "remove this argument: held packages stay unchanged until released, for example with `apt-mark unhold`";
     private static final String AUTOREMOVE = "use `command: apt-get -y autoremove` in a separate task";
-    private static final String UPGRADE = "write `name: '*'` with `state: latest`, which removes no package";
+    private static final String UPGRADE = "write `name: '*'` with `state: latest`, which never removes packages";
     private static final String CLEANING = "use `command: apt-get clean` in a separate task";
     private static final String PACKAGE_FILE = "use `command: {cmd: apt-get install -y FILE, unless: dpkg -s NAME}`";
     private static final String REPOSITORIES =
             "enable or disable repositories with `enabled=` in their files in /etc/yum.repos.d";
     private static final String AGEING = "use `command: {cmd: chage …, unless: …}` to configure password aging";
-    private static final String USE_UNIT_FILE = "put them in the unit, or in a drop-in with `drop_ins`";
+    private static final String USE_UNIT_FILE = "set the arguments in the unit file, or in a drop-in with `drop_ins`";
 
     /** Replacements for unsupported arguments of Ansible's modules. */
     private static final Map<String, String> ARGUMENTS = Map.ofEntries(
-            Map.entry("assert.quiet", "leave it out"),
+            Map.entry("assert.quiet", "remove this argument"),
             Map.entry("blockinfile.backup", NO_BACKUP),
-            Map.entry("command.executable", "use `shell`, which supports it"),
+            Map.entry("command.executable", "use the `shell` module, which supports `executable`"),
             Map.entry("command.expand_argument_vars", "use `shell` to expand `$NAME`; `command` passes it literally"),
             Map.entry(
                     "command.stdin_add_newline",
-                    "leave it out: `stdin` always gets a trailing newline if it lacks one"),
-            Map.entry("command.strip_empty_ends", "leave it out: the trailing newline of the output is always removed"),
+                    "remove this argument: `stdin` always gets a trailing newline if it lacks one"),
+            Map.entry("command.strip_empty_ends", "remove this argument: the trailing newline of the output is always removed"),
             Map.entry("command.timeout", "write `deadline: 90s`"),
-            Map.entry("command.warn", "leave it out"),
+            Map.entry("command.warn", "remove this argument"),
             Map.entry("copy.backup", NO_BACKUP),
             Map.entry("copy.directory_mode", "create the directory with a `file` task first"),
             Map.entry("copy.remote_src", "write `true` or `false`"),
             Map.entry("get_url.backup", NO_BACKUP),
             Map.entry(
                     "get_url.force_basic_auth",
-                    "leave it out: credentials are always sent with the first request when `url_username` is set"),
+                    "remove this argument: credentials are always sent with the first request when `url_username` is set"),
             Map.entry("get_url.http_agent", "write `headers: {User-Agent: …}`"),
             Map.entry("get_url.tmp_dest", ATOMIC_WRITE),
             Map.entry("get_url.use_proxy", "set the proxy explicitly: `environment: {https_proxy: …}`"),
             Map.entry("group.force", REMOVAL),
             Map.entry("group.local", ONLY_LOCAL),
-            Map.entry("group.non_unique", "leave it out: each group must have a unique GID"),
+            Map.entry("group.non_unique", "remove this argument: each group must have a unique GID"),
             Map.entry("lineinfile.backup", NO_BACKUP),
             Map.entry(
                     "package.allow_downgrade",
-                    "leave it out: the version given in `name` is installed even if it is older"),
+                    "remove this argument: the version given in `name` is installed even if it is older"),
             Map.entry("package.allow_change_held_packages", HELD),
             Map.entry("package.allow_unauthenticated", SIGNED),
             Map.entry("package.autoclean", CLEANING),
@@ -278,53 +278,53 @@ public final class AnsibleKeywordHints {
             Map.entry("package.deb", PACKAGE_FILE),
             Map.entry(
                     "package.default_release",
-                    "write the version, as `nginx=1.24.*`, or set the release's priority with"
+                    "specify the version, such as `nginx=1.24.*`, or set the release's priority with"
                             + " a file in /etc/apt/preferences.d"),
             Map.entry("package.disablerepo", REPOSITORIES),
             Map.entry("package.disable_gpg_check", SIGNED),
-            Map.entry("package.dpkg_options", "leave it out: locally modified configuration files are kept"),
+            Map.entry("package.dpkg_options", "remove this argument: locally modified configuration files are kept"),
             Map.entry("package.enablerepo", REPOSITORIES),
             Map.entry("package.exclude", HELD),
-            Map.entry("package.fail_on_autoremove", "leave it out: the plan shows what would be removed"),
+            Map.entry("package.fail_on_autoremove", "remove this argument: the plan shows what would be removed"),
             Map.entry("package.force", SIGNED),
-            Map.entry("package.only_upgrade", "leave it out, or check first with `command: {cmd: …, read_only: true}`"),
+            Map.entry("package.only_upgrade", "remove this argument, or check first with `command: {cmd: …, read_only: true}`"),
             Map.entry(
                     "package.policy_rc_d",
-                    "leave it out; if the service must not run yet, stop it with `systemd` after this task"),
+                    "remove this argument; if the service must not run yet, stop it with `systemd` after this task"),
             Map.entry(
                     "package.security",
-                    "leave it out to install all updates, or use `command: dnf -y upgrade" + " --security`"),
+                    "remove this argument to install all updates, or use `command: dnf -y upgrade" + " --security`"),
             Map.entry(
-                    "package.update_only", "leave it out: with `name` set to `*`, only installed packages are updated"),
+                    "package.update_only", "remove this argument: with `name` set to `*`, only installed packages are updated"),
             Map.entry("package.upgrade", UPGRADE),
-            Map.entry("package.use", "leave it out: the host's package manager is detected automatically"),
+            Map.entry("package.use", "remove this argument: the host's package manager is detected automatically"),
             Map.entry(
                     "reboot.boot_time_command",
-                    "leave it out: a reboot is detected by the kernel's boot ID, or in a container by the start time"
+                    "remove this argument: a reboot is detected by the kernel's boot ID, or in a container by the start time"
                             + " of PID 1"),
             Map.entry(
-                    "reboot.connect_timeout", "leave it out: the connection is retried until `reboot_timeout` expires"),
-            Map.entry("reboot.reboot_command", "leave it out: hosts are rebooted with `systemctl reboot`"),
-            Map.entry("reboot.search_paths", "leave it out: hosts are rebooted with `systemctl reboot`"),
+                    "reboot.connect_timeout", "remove this argument: the connection is retried until `reboot_timeout` expires"),
+            Map.entry("reboot.reboot_command", "remove this argument: hosts are rebooted with `systemctl reboot`"),
+            Map.entry("reboot.search_paths", "remove this argument: hosts are rebooted with `systemctl reboot`"),
             Map.entry("service.arguments", USE_UNIT_FILE),
             Map.entry("service.args", USE_UNIT_FILE),
             Map.entry("service.pattern", ONLY_UNITS),
             Map.entry("service.runlevel", ONLY_UNITS),
-            Map.entry("service.sleep", "leave it out: a restart waits for the service to stop"),
+            Map.entry("service.sleep", "remove this argument: a restart waits for the service to stop"),
             Map.entry("service.use", ONLY_UNITS),
-            Map.entry("set_fact.cacheable", "leave it out: nothing is kept after the run"),
-            Map.entry("shell.argv", "use `command`, which takes a list"),
+            Map.entry("set_fact.cacheable", "remove this argument: facts are not cached between runs"),
+            Map.entry("shell.argv", "use the `command` module, which accepts `argv`"),
             Map.entry("shell.timeout", "write `deadline: 90s`"),
-            Map.entry("shell.warn", "leave it out"),
-            Map.entry("stat.get_attributes", "leave it out"),
-            Map.entry("stat.get_md5", "leave it out"),
-            Map.entry("stat.get_mime", "leave it out"),
+            Map.entry("shell.warn", "remove this argument"),
+            Map.entry("stat.get_attributes", "remove this argument"),
+            Map.entry("stat.get_md5", "remove this argument"),
+            Map.entry("stat.get_mime", "remove this argument"),
             Map.entry("systemd.daemon_reexec", "use `command: systemctl daemon-reexec` in a separate task"),
-            Map.entry("systemd.force", "leave it out: remove a conflicting symlink with `file`"),
+            Map.entry("systemd.force", "remove this argument; delete a conflicting symlink with `file`"),
             Map.entry(
                     "systemd.no_block",
-                    "leave it out: the task waits for the service to start and fails if it does not"),
-            Map.entry("systemd.scope", "leave it out: only system units are supported, not user units"),
+                    "remove this argument: the task waits for the service to start and fails if it does not"),
+            Map.entry("systemd.scope", "remove this argument: only system units are supported, not user units"),
             Map.entry("template.backup", NO_BACKUP),
             Map.entry("template.lstrip_blocks", MUSTACHE),
             Map.entry("template.trim_blocks", MUSTACHE),
@@ -332,7 +332,7 @@ public final class AnsibleKeywordHints {
             Map.entry("unarchive.keep_newer", "write `extra_opts: [--keep-newer-files]`"),
             Map.entry(
                     "unarchive.list_files",
-                    "leave it out, or list the files with `command: {cmd: tar -tf FILE, read_only: true}`"),
+                    "remove this argument, or list the files with `command: {cmd: tar -tf FILE, read_only: true}`"),
             Map.entry("unarchive.remote_src", "write `true` or `false`"),
             Map.entry("uri.password", "set `Authorization` in `headers`"),
             Map.entry("uri.user", "set `Authorization` in `headers`"),
@@ -344,14 +344,14 @@ public final class AnsibleKeywordHints {
             Map.entry("user.password_expire_max", AGEING),
             Map.entry("user.password_expire_min", AGEING),
             Map.entry("user.password_expire_warn", AGEING),
-            Map.entry("user.non_unique", "leave it out: each user must have a unique UID"),
+            Map.entry("user.non_unique", "remove this argument: each user must have a unique UID"),
             Map.entry("user.password_lock", "write `password: '!'` to disable password login"),
             Map.entry("user.seuser", "use `command: {cmd: semanage login -a -s USER NAME, unless: …}`"),
             Map.entry("user.umask", "create the home directory with a `file` task that sets `mode`"),
-            Map.entry("user.skeleton", "leave it out: a new home directory is populated from /etc/skel"),
+            Map.entry("user.skeleton", "remove this argument: a new home directory is populated from /etc/skel"),
             Map.entry(
                     "user.ssh_key_passphrase",
-                    "leave it out, or generate the key with `command: {argv: [ssh-keygen, …], creates: …}`"));
+                    "remove this argument, or generate the key with `command: {argv: [ssh-keygen, …], creates: …}`"));
 
     /** Maps commonly mistaken argument names to the correct ones. */
     private static final Map<String, String> COMMON_MISTAKES = Map.of(
@@ -365,7 +365,7 @@ public final class AnsibleKeywordHints {
                 .or(() -> Optional.ofNullable(COMMON_MISTAKES.get(module + "." + argument)));
     }
 
-    private static final String POLICY = "leave it out: a new file gets the default SELinux context for its path";
+    private static final String POLICY = "remove this argument: a new file gets the default SELinux context for its path";
     private static final String ATTRIBUTES = "use `command: {cmd: chattr …, unless: …}`";
 
     private static final Set<String> FILE_MODULES =

@@ -204,7 +204,7 @@ public final class NameUseCheck {
         return diagnostic
                 .related(one.span(), "defined here for other hosts")
                 .note("undefined on: " + DiagnosticPhrases.list(undefinedOn))
-                .help("define it for all of them in `group_vars`, give it a default in"
+                .help("define the variable for all hosts in `group_vars`, give it a default in"
                         + " the play's `defaults`, or skip these hosts with `when`");
     }
 

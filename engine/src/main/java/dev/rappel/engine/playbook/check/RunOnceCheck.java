@@ -120,7 +120,7 @@ public final class RunOnceCheck {
         if (answers.get(first) == Answer.NO && !others.isEmpty()) {
             problems.add(warning.label("this task will not run")
                     .related(task.when().getFirst().span(), "false on `" + first.name() + "`, the first host")
-                    .note("it is true on " + DiagnosticPhrases.list(others))
+                    .note("the condition is true on " + DiagnosticPhrases.list(others))
                     .help("remove `run_once`: `when` already selects the host"));
         } else if (answers.get(first) == Answer.LATER) {
             differing(task)

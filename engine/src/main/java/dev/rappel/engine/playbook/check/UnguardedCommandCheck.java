@@ -42,7 +42,7 @@ public final class UnguardedCommandCheck {
                                                 + (target.equals("host") ? "the host" : "a service")
                                                 + " without a guard",
                                         command.span())
-                                .label("nothing checks that a cluster keeps its quorum")
+                                .label("cluster quorum is not checked before this command")
                                 .help("add `disrupts: "
                                         + target
                                         + "`, or use the `"

@@ -16,7 +16,7 @@ public final class UnknownDelegateDiagnostic {
                 Diagnostic.error(PlaybookErrorCode.UNKNOWN_DELEGATE, "the inventory has no host `" + name + "`", place);
         return name.equals("localhost") || name.equals("127.0.0.1")
                 ? unknown.help(
-                        "tasks run over SSH on hosts of the inventory: do local work before or after" + " the run")
+                        "tasks run over SSH on inventory hosts; run local commands before or after" + " the run")
                 : DidYouMean.question(
                                 name, inventory.hosts().stream().map(Host::name).toList())
                         .map(unknown::help)

@@ -104,9 +104,9 @@ public final class ScopeBuilder {
         if (value.isEmpty()) {
             Diagnostic wrong = Diagnostic.error(
                             PlaybookErrorCode.EXTRA_VARIABLE,
-                            "`-e` gives `" + variable.name() + "` a value that is not " + TypeNames.name(known),
+                            "`-e` sets `" + variable.name() + "` to a value that is not " + TypeNames.name(known),
                             variable.span())
-                    .note("it is defined as " + TypeNames.name(known));
+                    .note("the variable is defined as " + TypeNames.name(known));
             SourceSpan place = places.get(variable.name());
             problems.add(place == null ? wrong : wrong.related(place, "defined here"));
             return variable;

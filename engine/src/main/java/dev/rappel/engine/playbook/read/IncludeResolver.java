@@ -137,7 +137,7 @@ final class IncludeResolver {
             } else if (taskCount == MAX_TASKS + 1) {
                 problems.add(Diagnostic.error(
                                 PlaybookErrorCode.TOO_DEEP, "there are more than " + MAX_TASKS + " tasks", begin(task))
-                        .note("the tasks of a file count each time it is included"));
+                        .note("a file's tasks are counted each time the file is included"));
             }
         }
     }
@@ -290,7 +290,7 @@ final class IncludeResolver {
                 cycle = cycle.related(step.place(), "included from here");
             }
         }
-        return cycle.help("to repeat tasks, use `loop` or `until` on them");
+        return cycle.help("to repeat a task, use `loop` or `until`");
     }
 
     private static SourceSpan begin(YamlNode node) {

@@ -92,7 +92,7 @@ final class KeywordValueReader {
         }
         if (number.number() < min || number.number() > max) {
             problems.add(Diagnostic.error(
-                    PlaybookErrorCode.OUT_OF_RANGE, "this must be between " + min + " and " + max, node.span()));
+                    PlaybookErrorCode.OUT_OF_RANGE, "the value must be between " + min + " and " + max, node.span()));
             return OptionalInt.empty();
         }
         return OptionalInt.of((int) number.number());

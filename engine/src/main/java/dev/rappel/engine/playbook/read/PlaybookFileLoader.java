@@ -75,7 +75,7 @@ final class PlaybookFileLoader {
         if (Files.exists(file)) {
             return Optional.of(file);
         }
-        Diagnostic missing = Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "there is no file `" + file + "`", place);
+        Diagnostic missing = Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "file `" + file + "` does not exist", place);
         if (!Path.of(path).isAbsolute()) {
             missing = missing.note("relative paths are resolved against the directory of the file that contains them");
         }
@@ -97,7 +97,7 @@ final class PlaybookFileLoader {
                 .map(folder -> Path.of(folder, path))
                 .filter(there -> !Path.of(path).isAbsolute() && Files.exists(from.resolve(there)))
                 .findFirst()
-                .map(there -> "it exists in a subdirectory: write `" + there + "`");
+                .map(there -> "the file exists in a subdirectory: write `" + there + "`");
     }
 
     private static List<String> siblings(Path file) {

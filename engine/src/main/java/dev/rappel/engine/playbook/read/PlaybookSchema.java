@@ -37,8 +37,8 @@ public final class PlaybookSchema {
     static final Map<String, Keyword> PLAY = Map.ofEntries(
             Map.entry("name", new Keyword(TEXT, "The title of the play.")),
             Map.entry("hosts", new Keyword(TEXTS, "A pattern of hosts and groups.")),
-            Map.entry("defaults", new Keyword(MAPPING, "Variables that the inventory overrides.")),
-            Map.entry("vars", new Keyword(MAPPING, "Variables that override the inventory's.")),
+            Map.entry("defaults", new Keyword(MAPPING, "Default variables, which inventory variables override.")),
+            Map.entry("vars", new Keyword(MAPPING, "Play variables, which override inventory variables.")),
             Map.entry("vars_files", new Keyword(TEXTS, "Files to load variables from.")),
             Map.entry("become", BECOME),
             Map.entry("become_user", BECOME_USER),
@@ -46,10 +46,10 @@ public final class PlaybookSchema {
             Map.entry("serial", new Keyword(ANYTHING, "The number of hosts per batch.")),
             Map.entry("gather_facts", new Keyword(FLAG, "Run the `facts` task first.")),
             Map.entry("ignore_unreachable", new Keyword(FLAG, "Skip unreachable hosts.")),
-            Map.entry("allow_outage", new Keyword(FLAG, "Interrupt services without consulting their guards.")),
+            Map.entry("allow_outage", new Keyword(FLAG, "Interrupt services without running their guard checks.")),
             Map.entry("tags", TAGS),
             Map.entry("secrets", new Keyword(TEXTS, "Variables to mask in all output.")),
-            Map.entry("if_stopped", new Keyword(TEXT, "Advice for an operator whose run stopped here.")),
+            Map.entry("if_stopped", new Keyword(TEXT, "Instructions shown to the operator if the run stops in this play.")),
             Map.entry("tasks", new Keyword(List.of("array", "null"), "The tasks, in order.")));
 
     static final Map<String, Keyword> TASK = Map.ofEntries(
@@ -64,7 +64,7 @@ public final class PlaybookSchema {
                     "until",
                     new Keyword(List.of("string", "boolean", "array"), "Retry the task until this condition is true.")),
             Map.entry("retries", new Keyword(NUMBER, "The maximum number of retries.")),
-            Map.entry("delay", new Keyword(NUMBER, "The time between two attempts.")),
+            Map.entry("delay", new Keyword(NUMBER, "The delay between retries.")),
             Map.entry(
                     "loop",
                     new Keyword(

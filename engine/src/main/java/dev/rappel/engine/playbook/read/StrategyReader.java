@@ -64,10 +64,10 @@ final class StrategyReader {
         if (twice.isPresent()) {
             problems.add(Diagnostic.error(
                             PlaybookErrorCode.STRATEGY,
-                            "this play has `serial` twice",
+                            "`serial` is set twice in this play",
                             serial.get().key().span())
                     .related(twice.get().key().span(), "also set here")
-                    .help("remove one of them"));
+                    .help("remove the duplicate"));
             return strategy;
         }
         List<YamlNode.Entry> entries = new ArrayList<>(below.entries());
@@ -81,7 +81,7 @@ final class StrategyReader {
                             PlaybookErrorCode.STRATEGY, "`strategy` must be a mapping", DiagnosticPhrases.begin(node))
                     .label("this is " + DiagnosticPhrases.kind(node))
                     .note("Ansible's strategy plugins (`linear`, `free`, …) are not supported")
-                    .help("write `strategy: {serial: 1}`, or leave it out for all hosts at once"));
+                    .help("write `strategy: {serial: 1}`, or omit `strategy` to run on all hosts at once"));
             return Strategy.ALL_AT_ONCE;
         }
         List<Batch> serial = List.of();
@@ -107,9 +107,9 @@ final class StrategyReader {
                 default -> words.unknown(PlaybookErrorCode.UNKNOWN_STRATEGY_WORD, "a strategy", entry.key(), WORDS);
             }
         }
-        needs(mapping, "parallel", "partition", "it sets how many partitions roll at the same time");
+        needs(mapping, "parallel", "partition", "`parallel` sets how many partitions are processed concurrently");
         for (String word : List.of("order", "last", "soak", "confirm")) {
-            needs(mapping, word, "serial", "without it, all hosts run at once");
+            needs(mapping, word, "serial", "without `serial`, the play runs on all hosts at once");
         }
         return new Strategy(serial, order, last, partition, parallel, soak, confirm, List.of());
     }

@@ -335,7 +335,7 @@ final class TaskReader {
         if (other.isPresent()) {
             problems.add(Diagnostic.error(
                             ModuleUseErrorCode.ANSIBLE_MODULE,
-                            "`" + key + "` is an Ansible module that Rappel does not have",
+                            "`" + key + "` is an Ansible module that Rappel does not support",
                             key.span())
                     .help(other.get()));
             return;
@@ -345,7 +345,7 @@ final class TaskReader {
         List<String> known = new ArrayList<>(isModule ? List.of() : TaskKeywords.ALL);
         known.addAll(modules.names());
         Diagnostic unknown = isModule
-                ? Diagnostic.error(ModuleUseErrorCode.UNKNOWN_MODULE, "there is no module `" + key + "`", key.span())
+                ? Diagnostic.error(ModuleUseErrorCode.UNKNOWN_MODULE, "unknown module `" + key + "`", key.span())
                 : Diagnostic.error(
                         PlaybookErrorCode.UNKNOWN_TASK_WORD,
                         "`" + key + "` is neither a task keyword nor a module",
