@@ -154,7 +154,7 @@ final class PlanAndRun {
         Optional<Console> console = output.json() ? Optional.empty() : TerminalQuestions.terminal();
         if (console.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan requires approval")
-                    .why("there is no terminal to prompt on; nothing was touched")
+                    .why("no terminal is available for the prompt; nothing was touched")
                     .help("approve it in advance with --yes");
         }
         return TerminalQuestions.confirm(console.get(), "Run it?");

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:success",
-            " 2:with --detailed-exitcode: there are changes, or may be",
+            " 2:with --detailed-exitcode: changes are pending or possible",
             " 4:the plan is blocked",
             " 7:a host is unreachable or refused the login",
             "64:usage error",

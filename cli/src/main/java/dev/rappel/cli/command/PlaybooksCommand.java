@@ -55,10 +55,10 @@ public final class PlaybooksCommand implements Callable<Integer> {
         ShippedFiles shipped = ShippedFiles.installed();
         PrintWriter out = spec.commandLine().getOut();
         if (copy == null) {
-            out.println("Playbooks, to run by name: rappel plan NAME -i INVENTORY");
+            out.println("Playbooks (run by name): rappel plan NAME -i INVENTORY");
             list(shipped.playbooks(), out);
             out.println();
-            out.println("Examples, to copy and edit: rappel playbooks --copy NAME");
+            out.println("Examples (copy and edit): rappel playbooks --copy NAME");
             list(shipped.examples(), out);
         } else {
             copy(find(shipped, copy), Path.of("")).forEach(c -> out.println("copied " + c));

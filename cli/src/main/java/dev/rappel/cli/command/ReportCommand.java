@@ -66,7 +66,7 @@ public final class ReportCommand implements Callable<Integer> {
     private static RunHistory.Entry newest(RunHistory runs) throws Failure {
         List<RunHistory.Entry> recent = runs.recent();
         if (recent.isEmpty()) {
-            throw Failure.of(Failure.Kind.REFUSED, "there is no run to report on")
+            throw Failure.of(Failure.Kind.REFUSED, "no runs found to report on")
                     .why("no journals found in " + runs.directory());
         }
         return recent.getFirst();

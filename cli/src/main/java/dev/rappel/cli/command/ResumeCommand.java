@@ -62,12 +62,12 @@ public final class ResumeCommand implements Callable<Integer> {
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
         RunHistory runs = RunHistory.ofThisUser();
         RunHistory.Entry previous = (name == null ? runs.unfinished() : Optional.of(runs.named(name)))
-                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "there is no run to resume")
+                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no run to resume")
                         .why("the latest run with changes has finished")
                         .help("to resume another run: rappel resume RUN (rappel status lists them)"));
         if (previous.run().state() instanceof RecordedRun.State.Running) {
             throw Failure.of(Failure.Kind.LOCKED, previous.run().name() + " is still running")
-                    .why("it was started by " + previous.run().start().by())
+                    .why("started by " + previous.run().start().by())
                     .help("follow it with: rappel status");
         }
         if (!connectionOptions.json()) {

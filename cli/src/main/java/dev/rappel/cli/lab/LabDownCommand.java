@@ -45,7 +45,7 @@ final class LabDownCommand implements Callable<Integer> {
             removed.clients().forEach(client -> out.println(leftoverClientWarning(client)));
         }
         if (names.isEmpty()) {
-            out.println("no lab is up");
+            out.println("no lab is running");
         }
         out.flush();
         return 0;
@@ -53,7 +53,7 @@ final class LabDownCommand implements Callable<Integer> {
 
     private static String leftoverClientWarning(LabClientProcess client) {
         long process = client.process().pid();
-        return "%s (process %d) was connected to this lab and is still running; the next lab may reuse its addresses: kill %d"
+        return "%s (process %d) was connected to this lab and is still running; the next lab may reuse the same addresses, so stop the process: kill %d"
                 .formatted(client.program(), process, process);
     }
 }

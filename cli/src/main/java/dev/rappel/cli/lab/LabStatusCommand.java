@@ -39,7 +39,7 @@ final class LabStatusCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         List<String> names = name == null ? labs.names() : List.of(name);
         if (names.isEmpty()) {
-            out.println("no lab is up; create one with rappel lab up");
+            out.println("no lab is running; create one with rappel lab up");
         }
         String separator = "";
         for (String labName : names) {

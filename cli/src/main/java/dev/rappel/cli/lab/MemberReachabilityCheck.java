@@ -28,11 +28,11 @@ record MemberReachabilityCheck(String lab, LabCluster cluster) {
         List<LabMemberStatus> members = cluster.status().members();
         if (members.stream().anyMatch(member -> member.answer().isPresent())) {
             throw Failure.of(Failure.Kind.UNREACHABLE, "this machine cannot reach the members of lab " + lab)
-                    .why("the members respond on their own hosts but do not accept connections from here")
+                    .why("the members respond on their own hosts but do not accept connections from this machine")
                     .help("a lab created with --jump is reachable only through its jump host; create one without it"
                             + " (rappel lab up --name OTHER)");
         }
-        throw Failure.of(Failure.Kind.UNREACHABLE, "no member of lab " + lab + " answers")
+        throw Failure.of(Failure.Kind.UNREACHABLE, "no member of lab " + lab + " responds")
                 .why("state of etcd.service: "
                         + members.stream()
                                 .map(m -> m.member().name() + " " + m.unit())

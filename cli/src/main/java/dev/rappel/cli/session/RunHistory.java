@@ -68,7 +68,7 @@ public record RunHistory(Path directory) {
             }
         }
         String newest = all.stream().limit(MAX_RECENT).map(RunHistory::name).collect(Collectors.joining(", "));
-        throw Failure.of(Failure.Kind.REFUSED, "there is no run " + name)
+        throw Failure.of(Failure.Kind.REFUSED, "unknown run " + name)
                 .why("no journal with that name in " + directory)
                 .help(newest.isEmpty() ? "" : "recent runs: " + newest);
     }

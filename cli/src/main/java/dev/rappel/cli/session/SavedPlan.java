@@ -54,7 +54,7 @@ public record SavedPlan(Path file, Plan plan) {
             } else if (given.hosts().extra().isEmpty()) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
-                                "the plan was created with a secret, which is not saved in the plan")
+                                "the plan requires a secret, and secrets are not saved in plan files")
                         .why("-e " + saved)
                         .help("pass it again with -e");
             }

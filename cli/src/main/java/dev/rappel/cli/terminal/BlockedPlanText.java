@@ -62,7 +62,7 @@ public final class BlockedPlanText {
                 })
                 .forEach(reasons::add);
         if (otherBlockedTasks > 0) {
-            reasons.add("the plan above marks further problems with x; fix these first");
+            reasons.add("other problems are marked with x in the plan above; fix them first");
         }
         return reasons;
     }

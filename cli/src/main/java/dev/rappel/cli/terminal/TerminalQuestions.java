@@ -19,7 +19,7 @@ public final class TerminalQuestions {
     public static String password(String what) throws Failure, InterruptedException {
         Console console = terminal()
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "cannot prompt for the " + what)
-                        .why("there is no terminal")
+                        .why("no terminal is available")
                         .help("run the command in a terminal"));
         return answer(InterruptibleInput.of(() -> console.readPassword("%s: ", what)))
                 .map(String::new)

@@ -95,13 +95,13 @@ public final class CommandLineSplitter {
     }
 
     private IllegalArgumentException needsShell(String syntax) {
-        return new IllegalArgumentException("only a shell can interpret "
+        return new IllegalArgumentException("shell syntax such as "
                 + syntax
-                + ", and no shell runs `"
+                + " is not interpreted in `"
                 + argument
                 + "`: use "
                 + (argument.equals("cmd") ? "`shell:` instead of `command:`" : "`sh -c '…'`")
-                + ", or put it in single quotes to pass it literally");
+                + ", or single-quote the text to pass it literally");
     }
 
     private void doubleQuoted() {

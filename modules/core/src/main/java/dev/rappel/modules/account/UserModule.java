@@ -195,7 +195,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         }
         if (wanted && !state.missing().isEmpty()) {
             return new Change.Blocked<>(
-                    "there is no group " + String.join(", ", state.missing()) + " on the host",
+                    "missing group " + String.join(", ", state.missing()) + " on the host",
                     "create it in an earlier task: `group: {name: …}`",
                     Change.Lifted.BY_ACTS);
         }

@@ -141,7 +141,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
             case Need.MissingUnit(String unit) ->
                 new Change.Blocked<>(
                         "`disrupts` names " + unit
-                                + ", which exists on no host of the play, so nothing would be guarded",
+                                + ", but no host in the play has that unit, so no guard would apply",
                         "correct the name; if the command interrupts something that is not a unit, use `disrupts:"
                                 + " host`",
                         Change.Lifted.BY_ACTS);
@@ -177,7 +177,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                 ? new Change.Blocked<>(
                         "the command ran, but `"
                                 + (args.creates().isPresent() ? "creates" : "unless")
-                                + "` shows that it is still needed",
+                                + "` is still not satisfied",
                         "correct the condition, or every run of the playbook will repeat the command")
                 : new Change.None<>();
     }

@@ -81,7 +81,7 @@ final class CommandResultFormat {
                 switch (ran.status()) {
                     case NOT_FOUND -> "the command was probably not found on the host; use its absolute path";
                     case NOT_EXECUTABLE ->
-                        "this user cannot execute the command or enter the working directory: check the permissions,"
+                        "the task's user cannot execute the command or enter the working directory: check the permissions,"
                                 + " or add `become: true`";
                     default -> "if this status is not an error, add it to `ok`";
                 });

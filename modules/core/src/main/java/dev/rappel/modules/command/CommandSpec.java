@@ -23,8 +23,8 @@ public final class CommandSpec {
 
     public static final ModuleSpec<CommandArguments> COMMAND =
             ModuleSpec.of("command", CommandArguments.class, """
-                Runs a command on the host. Use `creates`, `removes` or `unless` to say when it is \
-                not needed: without them a plan cannot predict whether it will run, and the \
+                Runs a command on the host. Use `creates`, `removes` or `unless` to define when it is \
+                not needed. Without them, a plan cannot predict whether it will run, and the \
                 playbook is not idempotent. It cannot be rolled back.\
                 """, """
                 - name: Prepare the data directory

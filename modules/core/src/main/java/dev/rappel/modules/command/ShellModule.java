@@ -8,7 +8,7 @@ public final class ShellModule extends CommandOrShellModule<ShellArguments> {
             ModuleSpec.of("shell", ShellArguments.class, """
                 Runs a shell script on the host, with pipes, redirections and expansion. If you \
                 need none of these, `command` is safer. Use `creates`, `removes` or `unless` to \
-                say when it is not needed: without them a plan cannot predict whether it will run, \
+                define when to skip it. Without them, a plan cannot predict whether it will run, \
                 and the playbook is not idempotent. It cannot be rolled back.\
                 """, """
                 - name: Keep the list of packages

@@ -40,7 +40,7 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
         if (failed.isPresent()) {
             return new Change.Blocked<>(
                     call.args().failMsg().map(m -> m + "; ").orElse("") + why(failed.get()),
-                    "make the condition true, or change the assertion",
+                    "fix the cause, or correct the assertion",
                     Change.Lifted.BY_RESULTS);
         }
         List<Act> later = with(state, Optional.empty())

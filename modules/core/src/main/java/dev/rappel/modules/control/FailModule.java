@@ -26,7 +26,7 @@ public final class FailModule implements ReadOnlyModule<FailArguments, FailModul
     @Override
     public Change<FailureMessage> diff(FailureMessage state, ModuleCall<FailArguments> call) {
         return new Change.Blocked<>(
-                state.text(), "this message comes from the playbook: see its `fail` task", Change.Lifted.BY_RESULTS);
+                state.text(), "see the `fail` task in the playbook, which raised this error", Change.Lifted.BY_RESULTS);
     }
 
     @Override

@@ -17,7 +17,7 @@ public record PauseArguments(
 
         @Doc("A prompt for the operator, who continues by pressing Enter. Without a duration, the task waits"
                 + " indefinitely and requires a terminal.")
-        @ExampleValue("Has the load moved away from {{inventory_hostname}}?")
+        @ExampleValue("Has traffic been drained from {{inventory_hostname}}?")
         Optional<String> prompt) {
 
     private static final Duration MAX_PAUSE = Duration.ofDays(7);

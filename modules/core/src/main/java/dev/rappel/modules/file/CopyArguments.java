@@ -20,7 +20,7 @@ public record CopyArguments(
         @ExampleValue("files/app.conf")
         Optional<String> src,
 
-        @Doc("The content itself, instead of a source file.") @ExampleValue("\"port = {{port}}\\n\"")
+        @Doc("The literal content to write, instead of a source file.") @ExampleValue("\"port = {{port}}\\n\"")
         Optional<String> content,
 
         @FlattenedRecord FileDestinationArguments at,

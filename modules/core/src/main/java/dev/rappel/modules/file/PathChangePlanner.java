@@ -56,7 +56,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         if (!state.within().isEmpty()) {
             return new Change.Blocked<>(
-                    "`%s` may not remove the contents of %s"
+                    "`%s` is not permitted to remove the contents of %s"
                             .formatted(
                                     state.me().user(), state.within().getFirst().path()),
                     "add `become: true` to the task");
@@ -98,7 +98,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         return switch (state.at()) {
             case PathEntry.Absent _ ->
                 new Change.Blocked<>(
-                        "there is no file " + path.text(),
+                        "no such file: " + path.text(),
                         "create it with `copy` or `template`; `file` only sets its permissions",
                         Change.Lifted.BY_PROGRAMS);
             case PathEntry.Directory folder when allowsDirectory() -> rights(state, folder.owned());
@@ -167,7 +167,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (!description.isEmpty()) {
             if (!state.hasParentDirectory()) {
                 return new Change.Blocked<>(
-                        "there is no directory " + path.parent().text(), "create it first", Change.Lifted.BY_PROGRAMS);
+                        "no such directory: " + path.parent().text(), "create it first", Change.Lifted.BY_PROGRAMS);
             }
             if (!state.mayReplace()) {
                 return FileOwnership.unwritable(path, state).blocked();

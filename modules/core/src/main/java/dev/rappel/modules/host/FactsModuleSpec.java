@@ -11,7 +11,7 @@ public final class FactsModuleSpec {
 
     /** The published facts. Not every host reports all of them. */
     static final DeclaredOutput[] PUBLISHED = {
-        new DeclaredOutput("host.hostname", ValueType.Simple.TEXT, "The host's own name."),
+        new DeclaredOutput("host.hostname", ValueType.Simple.TEXT, "The host name, as reported by the host."),
         new DeclaredOutput("host.os", ValueType.Simple.TEXT, "The distribution's ID, such as `debian`."),
         new DeclaredOutput(
                 "host.os_family",

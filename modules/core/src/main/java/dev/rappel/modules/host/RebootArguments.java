@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Arguments of {@code reboot}. Names follow Ansible where the meaning is the same. */
 public record RebootArguments(
-        @Doc("How long to wait for the host and its services to come back, in seconds.")
+        @Doc("How long to wait for the host to boot and its services to start, in seconds.")
         @DefaultValue("600")
         @ExampleValue("1800")
         int rebootTimeout,
@@ -18,7 +18,7 @@ public record RebootArguments(
         @ExampleValue("60")
         int preRebootDelay,
 
-        @Doc("How long to wait once the host is back, in seconds.") @DefaultValue("0") @ExampleValue("10")
+        @Doc("How long to wait after the host has booted, in seconds.") @DefaultValue("0") @ExampleValue("10")
         int postRebootDelay,
 
         @Doc("A shell command that must succeed on the host after the reboot, within `reboot_timeout`.")

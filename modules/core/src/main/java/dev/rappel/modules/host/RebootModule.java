@@ -39,7 +39,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
         Reboots the host. The task is done once the host has booted, systemd has finished \
         starting up, and the services and mounts that were active before are active again; \
         units that had already failed are ignored. The plan names services that are \
-        running but not enabled, because they will not come back. Service guards are \
+        running but not enabled, because they will not start at boot. Service guards are \
         consulted first; etcd's guard refuses if a member's data would not be mounted \
         again. `etcd.reboot` also checks that the member will start with its \
         configuration.\
@@ -120,7 +120,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                         "host",
                         manual.isEmpty()
                                 ? "reboot"
-                                : "reboot; not enabled, so stopped afterwards: " + String.join(", ", manual),
+                                : "reboot; these services are not enabled and will not start at boot: " + String.join(", ", manual),
                         Optional.empty(),
                         true,
                         List.of(ScriptFactory.step("systemctl reboot --message=\"$1\"", args.msg())))

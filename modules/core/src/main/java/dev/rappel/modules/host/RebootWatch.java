@@ -67,7 +67,7 @@ final class RebootWatch {
             }
             SequencedMap<String, String> missing = now.missing(before);
             if (now.isStarting() || missing.containsValue("activating")) {
-                status = "it has booted, and its services are starting";
+                status = "the host has booted, and its services are starting";
                 try {
                     host.checkInterruptedMembers();
                 } catch (Failure failure) {
@@ -85,9 +85,9 @@ final class RebootWatch {
     }
 
     Failure timedOut(String status) {
-        return Failure.of(Failure.Kind.FAILED, host.name() + " is not back from its reboot")
+        return Failure.of(Failure.Kind.FAILED, host.name() + " did not finish rebooting in time")
                 .why("after " + timeout.toSeconds() + "s: " + status)
-                .help("check its console; a slow host needs a longer `" + timeoutArgument + "`");
+                .help("check the host's console; if it boots slowly, increase `" + timeoutArgument + "`");
     }
 
     /** Waits until a user's shell command succeeds. */
@@ -102,7 +102,7 @@ final class RebootWatch {
                     return;
                 }
                 if (time.isOver()) {
-                    throw StepRunner.failure(host.name() + " has rebooted, but `test_command` does not succeed", reply);
+                    throw StepRunner.failure(host.name() + " has rebooted, but `test_command` failed", reply);
                 }
                 status = "`test_command` exited with status " + reply.status();
             } catch (Failure away) {
@@ -140,7 +140,7 @@ final class RebootWatch {
                 .map(u -> u.getKey() + " is " + u.getValue())
                 .toList();
         Failure failure = Failure.of(
-                        Failure.Kind.FAILED, host.name() + " has rebooted, but some units did not come back")
+                        Failure.Kind.FAILED, host.name() + " has rebooted, but some previously active units did not start")
                 .why(String.join(", ", states))
                 .help("systemctl status " + String.join(" ", missing.sequencedKeySet()));
         try {

@@ -179,7 +179,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         }
         if (live && !state.settable()) {
             return new Change.Blocked<>(
-                    "the host may not set " + name + ": it is read-only, as is usual in a container",
+                    "cannot set " + name + ": the parameter is read-only, which is typical in containers",
                     "set it on the container's host, or use `reload: false` to only write the file");
         }
         List<Act> acts = new ArrayList<>();

@@ -64,7 +64,7 @@ public record PackageArguments(
         boolean some = !name.isEmpty();
         name = CommaSeparated.split(name);
         if (some && name.isEmpty()) {
-            throw new IllegalArgumentException("`name` lists no package");
+            throw new IllegalArgumentException("`name` must list at least one package");
         }
         for (String one : name) {
             if (!one.equals("*") && !NAME.matcher(one).matches()) {
@@ -74,7 +74,7 @@ public record PackageArguments(
                         + (one.matches("@.*|.*/.*")
                                 ? ": install a file or a group of packages with `command`" + " and `unless`"
                                 : one.matches(".+[<>*].*")
-                                        ? ": write a version as `nginx=1.24.*`, and other" + " names in full"
+                                        ? ": specify a version as in `nginx=1.24.*`; wildcards in package names are not supported"
                                         : ""));
             }
         }

@@ -201,7 +201,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             Optional<String> old = one.before().map(version -> one.name() + "=" + version);
             if (old.filter(o -> !before.available().contains(o)).isPresent()) {
                 return new Undo.Impossible(
-                        "the host's repositories no longer have " + old.get().replace("=", " "));
+                        "the host's repositories no longer provide " + old.get().replace("=", " "));
             }
             boolean kept = before.configured().contains(one.name());
             back.add(old.map(spec -> one.after().isEmpty() ? "+" + spec : spec)

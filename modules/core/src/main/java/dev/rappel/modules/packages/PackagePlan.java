@@ -184,7 +184,7 @@ public record PackagePlan(
                 .why(why)
                 .help(
                         why.startsWith("Held packages")
-                                ? "release them first, with `apt-mark unhold NAME`"
+                                ? "unhold the packages first: `apt-mark unhold NAME`"
                                 : "correct `name`, or set `update_cache: true` to refresh the package lists first")
                 .evidence(
                         reply.err().lines().filter(line -> !line.contains(why)).toList());

@@ -78,33 +78,33 @@ final class PathProbe {
         if (stamp.equals("hidden")) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the task's user may not access " + args.path().orElseThrow())
+                            "the task's user is not permitted to access " + args.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
         if (stamp.equals("closed")) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the task's user may not read " + args.path().orElseThrow())
+                            "the task's user is not permitted to read " + args.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
         boolean wanted = args.state().wanted();
         Optional<Pattern> pattern = args.pattern();
         if (stamp.equals("none")) {
-            return new ProbeResult(!wanted, "it does not exist", stamp);
+            return new ProbeResult(!wanted, "the path does not exist", stamp);
         }
         if (pattern.isEmpty()) {
-            return new ProbeResult(wanted, "it exists", stamp);
+            return new ProbeResult(wanted, "the path exists", stamp);
         }
         String text = new String(Base64.getDecoder().decode(output.getOrDefault("text", "")), StandardCharsets.UTF_8);
         boolean found = pattern.get().matcher(text).find();
         String size = stamp.equals("folder")
-                ? "it is a directory"
-                : "it exists with " + text.length() + (text.length() == 1 ? " character" : " characters");
+                ? "the path is a directory"
+                : "the file contains " + text.length() + (text.length() == 1 ? " character" : " characters");
         return new ProbeResult(
                 found == wanted,
-                stamp.equals("folder") ? size : size + (found ? ", and matches" : ", and does not match"),
+                stamp.equals("folder") ? size : size + (found ? " and matches the pattern" : " and does not match the pattern"),
                 stamp);
     }
 }

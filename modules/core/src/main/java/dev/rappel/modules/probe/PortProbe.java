@@ -30,7 +30,7 @@ final class PortProbe {
             if (failure.kind() != Failure.Kind.FAILED) {
                 throw failure;
             }
-            return new ProbeResult(!wanted, "it accepts no connection: " + failure.why(), "");
+            return new ProbeResult(!wanted, "cannot connect: " + failure.why(), "");
         }
         Optional<Pattern> pattern = args.pattern();
         if (pattern.isEmpty()) {
@@ -39,14 +39,14 @@ final class PortProbe {
             } catch (IOException gone) {
                 // The port was open, which is all that matters.
             }
-            return new ProbeResult(wanted, "it accepts connections", "");
+            return new ProbeResult(wanted, "the port accepts connections", "");
         }
         return words(channel, pattern.get(), limit);
     }
 
     private static ProbeResult words(ByteChannel channel, Pattern pattern, Duration limit) throws InterruptedException {
         ByteBuffer words = ByteBuffer.allocate(MAX_BANNER_BYTES);
-        String end = "and then nothing more";
+        String end = "and no further data";
         try {
             boolean found = ChannelTimeout.call(channel, limit, () -> {
                 while (words.hasRemaining() && channel.read(words) >= 0) {
@@ -57,9 +57,9 @@ final class PortProbe {
                 return false;
             });
             if (found) {
-                return new ProbeResult(true, "its output matches", "");
+                return new ProbeResult(true, "the server's output matches the pattern", "");
             }
-            end = words.hasRemaining() ? "and closed the connection" : "and more";
+            end = words.hasRemaining() ? "and closed the connection" : "followed by more data";
         } catch (IOException e) {
             // The text received so far is still reported.
         }
@@ -70,7 +70,7 @@ final class PortProbe {
         }
         return new ProbeResult(
                 false,
-                banner.isEmpty() ? "it accepts connections but sends nothing" : "it sent \"" + first + "\" " + end,
+                banner.isEmpty() ? "the port accepts connections but sends no data" : "the server sent \"" + first + "\" " + end,
                 "");
     }
 

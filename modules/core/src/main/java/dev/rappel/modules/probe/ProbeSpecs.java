@@ -10,7 +10,7 @@ public final class ProbeSpecs {
 
     public static final ModuleSpec<WaitForArguments> WAIT_FOR = ModuleSpec.of(
                     "wait_for", WaitForArguments.class, """
-                    Waits until a port accepts connections or a file exists, or until the opposite. It \
+                    Waits until a port accepts connections or a file exists, or until the port is closed or the file is absent. It \
                     polls at least twenty times a second.\
                     """, """
                     - name: Wait for the service

@@ -93,7 +93,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
                                         + " "
                                         + describeCondition(call))
                         .why(probe.seen())
-                        .help("if it only needs more time, raise `timeout`");
+                        .help("increase `timeout` to wait longer");
             }
             if (used.toSeconds() > reportedSecond) {
                 reportedSecond = used.toSeconds();

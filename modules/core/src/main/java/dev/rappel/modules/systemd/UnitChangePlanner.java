@@ -61,14 +61,14 @@ final class UnitChangePlanner {
         }
         if (wanted && !state.known() && !state.get("LoadState").equals("masked")) {
             return new Change.Blocked<>(
-                    "the host has no unit " + state.unit() + " that systemd can load (" + state.get("LoadState") + ")",
+                    "systemd cannot load the unit " + state.unit() + " (" + state.get("LoadState") + ")",
                     "install the unit in an earlier task, or correct its name",
                     Change.Lifted.BY_ACTS);
         }
         if (starts && !forcesRestart && state.loops().isPresent() && !state.differs()) {
             String ended = state.get("ended");
             return new Change.Blocked<>(
-                    "%s does not stay up: systemd has restarted it %s times%s"
+                    "%s is in a restart loop: systemd has restarted it %s times%s"
                             .formatted(
                                     state.unit(),
                                     state.loops().get(),
@@ -78,7 +78,7 @@ final class UnitChangePlanner {
         }
         if (starts && state.active() && state.hidden()) {
             return new Change.Blocked<>(
-                    "the task's user may not see which binary " + state.unit() + " runs",
+                    "the task's user is not permitted to inspect which binary " + state.unit() + " runs",
                     "add `become: true` to the task");
         }
         if (args.enabled().equals(Optional.of(true))

@@ -51,7 +51,7 @@ final class UnitWatch {
                                 Failure.Kind.FAILED,
                                 unit + " is not " + wanted + " after " + DurationText.print(deadline))
                         .why("it is " + describeState(properties))
-                        .help("raise `deadline`, or check its journal")
+                        .help("increase `deadline`, or check the unit's journal")
                         .evidence(journal(host, unit, elapsed));
             }
             host.reportProgress("%s is %s (%s/%ss)"
@@ -150,9 +150,9 @@ final class UnitWatch {
                 || journal.stream().anyMatch(line -> TIMED_OUT.matcher(line).find())) {
             String given = properties.getOrDefault("TimeoutStartUSec", "");
             throw Failure.of(Failure.Kind.FAILED, unit + " did not start in time")
-                    .why("systemd stopped it after its TimeoutStartSec" + (given.isEmpty() ? "" : ", " + given))
+                    .why("systemd stopped the unit because it exceeded TimeoutStartSec" + (given.isEmpty() ? "" : " of " + given))
                     .help(
-                            "journalctl -u %s shows what it waited for; if it only needs more time, raise TimeoutStartSec in the unit or with `drop_ins`"
+                            "check journalctl -u %s for the cause; if the service starts slowly, increase TimeoutStartSec in the unit or with `drop_ins`"
                                     .formatted(unit))
                     .evidence(journal);
         }
@@ -162,7 +162,7 @@ final class UnitWatch {
                 .orElse(new UnitProcessExit(UnitProcessExit.Part.MAIN, false, "0"));
         boolean unrunnable = !exit.killed() && exit.status().equals("203");
         String how = exit + (unrunnable ? ": " + unrunnable(journal) : "");
-        return Failure.of(Failure.Kind.FAILED, unit + " does not stay up")
+        return Failure.of(Failure.Kind.FAILED, unit + " exited after it was started")
                 .why(how)
                 .help("journalctl -u " + unit + StartLimitHelp.help(unit, journal))
                 .evidence(journal);
@@ -174,7 +174,7 @@ final class UnitWatch {
                 .filter(line -> line.contains("Failed to locate executable") || line.contains("Failed at step EXEC"))
                 .map(line -> line.replaceFirst("^\\S+: ", ""))
                 .findFirst()
-                .orElse("systemd cannot run it");
+                .orElse("systemd cannot execute the binary");
     }
 
     private static List<String> journal(HostAccess host, String unit, Duration elapsed)

@@ -201,7 +201,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
             }
             if (entry.type == 'l' && entry.target.isEmpty()) {
                 return Optional.of(
-                        "has a symbolic link, whose target can only be checked in a tar archive:  " + entry.name);
+                        "has a symbolic link, but link targets can only be validated in tar archives: " + entry.name);
             }
             if (entry.type == 'l') {
                 links.add(entry.name);

@@ -157,7 +157,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
             return state.same()
                     ? new Change.None<>()
                     : new Change.Blocked<>(
-                            "there is no archive " + args.archive(),
+                            "archive not found: " + args.archive(),
                             "download it in an earlier task, or correct `src`",
                             Change.Lifted.BY_ACTS);
         }
@@ -170,7 +170,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         }
         if (!state.writable()) {
             return new Change.Blocked<>(
-                    "the task's user may not write to " + args.dest(), "add `become: true` to the task");
+                    "the task's user has no write permission on " + args.dest(), "add `become: true` to the task");
         }
         long replaced = state.replaced().size();
         long fresh =

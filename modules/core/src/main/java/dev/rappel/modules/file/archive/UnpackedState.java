@@ -205,7 +205,7 @@ record UnpackedState(
         }
         if (folder.isEmpty()) {
             return Optional.of(new FileOwnership.Obstacle(
-                    "there is no directory " + args.dest(),
+                    "no such directory: " + args.dest(),
                     "create it first: `file: {path: " + args.dest() + ", state: directory}`",
                     Change.Lifted.BY_PROGRAMS));
         }
@@ -229,8 +229,8 @@ record UnpackedState(
         if (isFolder != found.isFolder && (isFolder || found.target.isEmpty())) {
             return Optional.of(
                     isFolder
-                            ? "not a directory, but the archive has one at that path"
-                            : "a directory, but the archive's entry is not");
+                            ? "not a directory, but the archive entry is a directory"
+                            : "a directory, but the archive entry is not a directory");
         }
         HostPath real = folder.orElseThrow();
         return found.target

@@ -27,8 +27,7 @@ public record GetUrlArguments(
 
         @Doc("The expected hash: `sha256:HASH`, or likewise `sha512`, `sha1` or `md5`. `sha256:URL` names a"
                 + " checksum file, which must contain a bare hash or a line `HASH NAME` or `SHA256 (NAME) = HASH`"
-                + " for the last segment of `url`. Credentials and headers are sent to it only if it is on the"
-                + " same server. With a checksum, a plan can detect that the file is already present, and a"
+                + " for the last segment of `url`. Credentials and headers are sent to the checksum URL only if it is on the same server as `url`. With a checksum, a plan can detect that the file is already present, and a"
                 + " download that does not match is rejected.")
         @ExampleValue("sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824")
         Optional<String> checksum,

@@ -55,7 +55,7 @@ public abstract class EditModule<A extends Record & TextEditArguments> extends F
             }
             if (!edit.file().create()) {
                 return new Change.Blocked<>(
-                        "there is no file " + path,
+                        "no such file: " + path,
                         "correct `path`, or set `create: true` to create the file",
                         Change.Lifted.BY_PROGRAMS);
             }
@@ -78,7 +78,7 @@ public abstract class EditModule<A extends Record & TextEditArguments> extends F
         return edit.edit(once).equals(once)
                 ? super.diff(state, call)
                 : new Change.Blocked<>(
-                        "each run would change " + path + " again",
+                        "the edit is not idempotent: every run would change " + path + " again",
                         "make `regexp` match the line that the task writes, and no other",
                         Change.Lifted.BY_ACTS);
     }

@@ -24,7 +24,7 @@ record PythonPattern(Pattern java) {
         try {
             return new PythonPattern(Pattern.compile(translated(written), Pattern.UNIX_LINES));
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException("`%s` is not a regular expression: %s"
+            throw new IllegalArgumentException("`%s` is not a valid regular expression: %s"
                     .formatted(argument, e.getDescription().toLowerCase(Locale.ROOT)));
         }
     }
@@ -118,7 +118,7 @@ record PythonPattern(Pattern java) {
             return held == null ? "" : held;
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "`line` refers to the group `" + group + "`, which `regexp` does not have", e);
+                    "`line` refers to the group `" + group + "`, which is not defined in `regexp`", e);
         }
     }
 }

@@ -55,7 +55,7 @@ public record FileDestinationArguments(
     public static String named(String dest, Optional<String> name) {
         if (dest.endsWith("/") && name.isEmpty()) {
             throw new IllegalArgumentException(
-                    "`dest` must be the file itself, not its directory: it must not end with `/`");
+                    "`dest` must be a file path, not a directory, and must not end with `/`");
         }
         return dest.endsWith("/") ? dest + name.get() : dest;
     }

@@ -53,13 +53,13 @@ public record FileOwnership(
     public Optional<Obstacle> obstacle(PathState state) {
         if (state.owner().filter(o -> o.uid() < 0).isPresent()) {
             return Optional.of(new Obstacle(
-                    "there is no user `" + owner.orElse("") + "` on the host",
+                    "user `" + owner.orElse("") + "` does not exist on the host",
                     "create the user first, or correct `owner`",
                     Change.Lifted.BY_PROGRAMS));
         }
         if (state.group().filter(g -> g.gid() < 0).isPresent()) {
             return Optional.of(new Obstacle(
-                    "there is no group `" + group.orElse("") + "` on the host",
+                    "group `" + group.orElse("") + "` does not exist on the host",
                     "create the group first, or correct `group`",
                     Change.Lifted.BY_PROGRAMS));
         }
@@ -125,7 +125,7 @@ public record FileOwnership(
      */
     public static Obstacle unpredictable(HostPath path) {
         return new Obstacle(
-                "earlier tasks determine what is at " + path.text(), "run those first", Change.Lifted.BY_ACTS);
+                "earlier tasks determine the state of " + path.text(), "run the earlier tasks first", Change.Lifted.BY_ACTS);
     }
 
     /** Explains why the task's user cannot create, replace or remove a path. */
@@ -136,7 +136,7 @@ public record FileOwnership(
         if (state.above().mounted()) {
             return new Obstacle(
                     "a file system is mounted at " + path.text() + ", so it cannot be replaced",
-                    "write to the source that `findmnt " + path.text() + "` shows, or unmount it",
+                    "write to the mount source shown by `findmnt " + path.text() + "`, or unmount the file system",
                     Change.Lifted.BY_PROGRAMS);
         }
         String directory = state.above().path().text();
@@ -150,20 +150,20 @@ public record FileOwnership(
         String owner = state.at().permissions().map(PathEntry.Owned::user).orElse("");
         return new Obstacle(
                 state.above().mayWrite()
-                        ? "in %s only `%s` may replace or remove %s, not `%s`"
+                        ? "%s has the sticky bit set: only `%s` can replace or remove %s, not `%s`"
                                 .formatted(
                                         directory,
                                         owner,
                                         path.text(),
                                         state.me().user())
-                        : "`" + state.me().user() + "` may not write to " + directory,
+                        : "`" + state.me().user() + "` has no write permission on " + directory,
                 "add `become: true` to the task",
                 Change.Lifted.NEVER);
     }
 
     private static Obstacle immutable(HostPath path) {
         return new Obstacle(
-                path.text() + " is immutable: not even root may change it",
+                path.text() + " has the immutable attribute and cannot be changed, even by root",
                 "to allow the change, run `chattr -i " + path.text() + "` on the host",
                 Change.Lifted.BY_PROGRAMS);
     }
@@ -181,7 +181,7 @@ public record FileOwnership(
             return Optional.of(new Obstacle(
                     "`"
                             + state.me().user()
-                            + "` may not change the permissions of "
+                            + "` cannot change the permissions of "
                             + path.text()
                             + ", which is owned by `"
                             + before.user()

@@ -118,7 +118,7 @@ public record FilePlacement(
             return Optional.of(
                     above.isDirectory()
                             ? new FileOwnership.Obstacle(
-                                    "there is no directory " + dest.parent().text(),
+                                    "no such directory: " + dest.parent().text(),
                                     "create it first: `file: {path: "
                                             + dest.parent().text()
                                             + ", state: directory}`",
@@ -132,7 +132,7 @@ public record FilePlacement(
             return Optional.of(new FileOwnership.Obstacle(
                     dest.text() + " is " + state.at().noun(),
                     state.at() instanceof PathEntry.Directory
-                            ? "`dest` must be the file itself: write `"
+                            ? "`dest` must include the file name, as in `"
                                     + dest.in("NAME").text()
                                     + "`"
                             : "correct `dest`",
@@ -296,7 +296,7 @@ public record FilePlacement(
                                 : PathChangeSteps.restoreFile(
                                         dest, plain.sha256().orElse(""), plain.owned(), written);
                     case PathEntry.Directory _, PathEntry.Other _ ->
-                        throw new IllegalStateException("such a change is blocked");
+                        throw new IllegalStateException("cannot roll back a blocked change");
                 });
         return new Undo.Steps(steps, List.of(), kept ? List.of(PathChangeSteps.forget(dest)) : List.of());
     }

@@ -37,7 +37,7 @@ public record HostPath(String text) {
             throw new IllegalArgumentException("`"
                     + argument
                     + "` must be an absolute path, starting with `/`"
-                    + (written.startsWith("~") ? ": write the home directory in full" : ""));
+                    + (written.startsWith("~") ? "; replace `~` with the full path of the home directory" : ""));
         }
         if (written.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("`" + argument + "` contains a NUL character");
