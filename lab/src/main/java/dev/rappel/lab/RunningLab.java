@@ -22,7 +22,7 @@ public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> clust
     public LabCluster requireCluster() throws Failure {
         return cluster.orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "lab " + name + " has no cluster")
                 .why("it was created with --hosts-only")
-                .help("rappel lab down --name " + name + ", then run rappel lab up without --hosts-only"));
+                .help("run rappel lab down --name " + name + ", then rappel lab up without --hosts-only"));
     }
 
     /** Queries the cluster's status; empty if the lab has no cluster. */

@@ -51,7 +51,7 @@ public final class Journal implements AutoCloseable {
             // Not a FileChannel: interrupting one thread would close it for all.
             return new Journal(file, new FileOutputStream(file.toFile(), true), secrets);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot write a journal to " + file)
+            throw Failure.of(Failure.Kind.REFUSED, "cannot create the journal " + file)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
                     .help("a run cannot be rolled back without a journal; check free space and permissions")
                     .cause(e);

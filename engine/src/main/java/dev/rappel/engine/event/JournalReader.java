@@ -41,8 +41,8 @@ public final class JournalReader {
         int format = lines.getFirst().path("format").asInt(1);
         if (format > Journal.FORMAT) {
             throw unreadable()
-                    .why("a newer version of rappel wrote it (format " + format + ")")
-                    .help("read it with that version");
+                    .why("the journal was written by a newer version of rappel (format " + format + ")")
+                    .help("use that version of rappel to read the journal");
         }
         try {
             return format == 1
@@ -51,7 +51,7 @@ public final class JournalReader {
         } catch (IllegalArgumentException | java.time.DateTimeException e) {
             throw unreadable()
                     .why(String.valueOf(e.getMessage()))
-                    .help("run its playbook again instead: it checks each host first")
+                    .help("run the playbook again instead; a new run checks the state of each host first")
                     .cause(e);
         }
     }
@@ -93,6 +93,6 @@ public final class JournalReader {
     private Failure broken(long line) {
         return Failure.of(Failure.Kind.INVALID, "the journal " + file + " is corrupt")
                 .why("line " + line + " is not a valid journal entry")
-                .help("check the hosts directly: " + file + " no longer shows what was done");
+                .help("check the hosts directly: " + file + " is no longer a reliable record of the run");
     }
 }

@@ -192,13 +192,13 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         List<String> unfinished = unfinished();
         return Failure.of(Failure.Kind.INTERRUPTED, "the run was interrupted")
                 .why((events.stream().anyMatch(Event.StopRequested.class::isInstance)
-                                ? "it was killed while stopping; last event at "
-                                : "it was killed, or its machine went down; last event at ")
+                                ? "the process was killed during shutdown; last event at "
+                                : "the process was killed, or the control machine went down; last event at ")
                         + time(last(), zone))
                 .help(
                         unfinished.isEmpty()
                                 ? ""
-                                : "started, and possibly not finished:\n  " + String.join("\n  ", unfinished));
+                                : "these changes were started and may be incomplete:\n  " + String.join("\n  ", unfinished));
     }
 
     /**
@@ -207,7 +207,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     private static Failure journalFailure(Event.JournalBroken broken) {
         return Failure.of(Failure.Kind.STUCK, "the run could not write its journal")
                 .why(broken.why())
-                .help("free up disk space, then run it again: it checks each host first");
+                .help("free up disk space, then run the playbook again; a new run checks the state of each host first");
     }
 
     /**

@@ -129,7 +129,7 @@ public interface HostAccess {
      */
     default Optional<String> ask(String question, Optional<Duration> deadline) throws Failure, InterruptedException {
         throw Failure.of(Failure.Kind.REFUSED, "cannot prompt for input")
-                .why("there is no terminal")
+                .why("no terminal is available")
                 .help("run the command in a terminal");
     }
 }

@@ -336,7 +336,7 @@ final class DisruptionPlanner {
                     stop.denialIfDown.ifPresent(denied -> block(
                             place,
                             call,
-                            "the member stays stopped until this task, and before that " + denied.why(),
+                            "the member remains stopped until this task, and in the meantime " + denied.why(),
                             "move this task to the play that stops the member; to accept an outage, set"
                                     + " `allow_outage: true` on that play"));
                     forgetStops(on, stop::equals);

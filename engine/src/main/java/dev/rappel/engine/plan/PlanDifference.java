@@ -56,7 +56,7 @@ public final class PlanDifference {
                 lines.add(file.path() + " has changed");
             } else if (!unused.removeIf(old -> isMoved(old, file)
                     && now.files().stream().noneMatch(f -> f.path().equals(old.path())))) {
-                lines.add(file.path() + " is new since the plan was made");
+                lines.add(file.path() + " was not in use when the plan was created");
             }
         }
         unused.forEach(file -> lines.add(file.path() + " is no longer used"));
@@ -91,7 +91,7 @@ public final class PlanDifference {
                                     || now.identities().stream().anyMatch(planned::isReplacedBy)))
                     .distinct()
                     .forEach(current -> lines.add(
-                            "%s cluster %s is serving, and the plan does not record that it was made for this cluster"
+                            "%s cluster %s is serving requests, but its ID is not recorded in the plan"
                                     .formatted(current.service(), current.id())));
         }
     }

@@ -89,7 +89,7 @@ public final class PlanFile {
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw Failure.of(Failure.Kind.INVALID, file + " is not a valid plan")
                     .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
-                    .help("create it again with rappel plan")
+                    .help("regenerate the plan with `rappel plan`")
                     .cause(e);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)

@@ -170,11 +170,11 @@ public final class PlanJson {
      */
     public static Plan read(JsonNode node) {
         if (!isPlan(node)) {
-            throw new IllegalArgumentException("this is not a plan");
+            throw new IllegalArgumentException("the file is not a Rappel plan");
         }
         if (node.path("format").asInt() != FORMAT) {
             throw new IllegalArgumentException(
-                    "the plan has format " + node.path("format").asText() + ", and this rappel reads format " + FORMAT);
+                    "the plan uses format " + node.path("format").asText() + ", but this version of rappel requires format " + FORMAT);
         }
         try {
             return new Plan(

@@ -101,7 +101,7 @@ public final class StrategyHostSorter implements HostSorter {
     private static Failure orderFailure(Expression expression, String host, String why) {
         return Failure.of(
                         Failure.Kind.REFUSED,
-                        host + ": cannot evaluate the order of hosts, `" + expression.text() + "`")
+                        host + ": cannot evaluate the host order expression `" + expression.text() + "`")
                 .why(why)
                 .help("add an earlier task that reads the value on every host, such as a command with `read_only:"
                         + " true`: "

@@ -179,8 +179,8 @@ final class BatchSchedule {
                 .map(BatchInterruptions.Open::member)
                 .<HostResult>map(member -> new HostResult.Failed(
                         host,
-                        Failure.of(Failure.Kind.FAILED, member.service() + " did not come back on " + member.host())
-                                .why("it was interrupted and no later task started it")
+                        Failure.of(Failure.Kind.FAILED, member.service() + " is still down on " + member.host())
+                                .why("the service was interrupted and no later task started it")
                                 .help("start the service on that host; after a reboot, check that its unit"
                                         + " is enabled")))
                 .orElse(result);

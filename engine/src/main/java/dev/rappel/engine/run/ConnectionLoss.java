@@ -20,9 +20,9 @@ record ConnectionLoss(String title, String on, Failure failure) {
         change.markFailed();
         boolean irreversible = change.undo() instanceof Undo.Impossible;
         return Failure.of(Failure.Kind.UNREACHABLE, during())
-                .why("%s; %s is back, and the interrupted command was stopped there: %s may be partially applied"
+                .why("%s; %s is reachable again and the interrupted command was killed, so %s may be partially applied"
                         .formatted(failure.what(), on, title))
-                .help(irreversible ? "check what " + title + " may have left on " + on : "")
+                .help(irreversible ? "check for partial changes from " + title + " on " + on : "")
                 .evidence(failure.evidence())
                 .cause(failure);
     }

@@ -46,8 +46,8 @@ final class DisruptionMutex {
         void checkNoOtherHostStuck() throws Failure {
             if (!part.stuck.isEmpty() && !part.stuck.equals(part.holder)) {
                 throw Failure.of(Failure.Kind.STUCK, part.holder + " was not rolled back")
-                        .why(part.stuck + " could not be rolled back, and the two must not be" + " down together")
-                        .help("bring " + part.stuck + " back first, then check " + part.holder);
+                        .why(part.stuck + " could not be rolled back, and both hosts must not be down at the same time")
+                        .help("recover " + part.stuck + " first, then check " + part.holder);
             }
         }
 
@@ -73,7 +73,7 @@ final class DisruptionMutex {
         while (!part.lock.tryLock(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             String holder = part.holder;
             if (!holder.equals(reported)) {
-                progress.accept("waiting for " + holder + ": the two must not be down together");
+                progress.accept("waiting for " + holder + ": only one of these hosts may be down at a time");
                 reported = holder;
             }
         }

@@ -85,7 +85,7 @@ final class GuardVerdictExpiry {
 
     /** Returns the progress message for a repeated guard check. */
     String retryMessage() {
-        return "the guard check was older than " + validitySeconds + "s when the interruption was due: checking again";
+        return "the guard check expired after " + validitySeconds + "s, before the interruption began; checking again";
     }
 
     /**

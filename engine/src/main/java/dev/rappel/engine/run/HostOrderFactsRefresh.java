@@ -47,7 +47,7 @@ final class HostOrderFactsRefresh {
                 switch (result.get()) {
                     case HostResult.Failed(String host, Failure failure) ->
                         throw Failure.of(
-                                        failure.kind(), host + ": cannot read the facts that decide the order of hosts")
+                                        failure.kind(), host + ": cannot read the facts that determine the host order")
                                 .why(failure.getMessage())
                                 .help(failure.help())
                                 .evidence(failure.evidence());

@@ -90,7 +90,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
                             context.state().isChanged() ? Failure.Kind.FAILED : Failure.Kind.STALE,
                             place.title() + " was planned for another cluster")
                     .why(String.join("; ", replacements))
-                    .help("check that the inventory names the right hosts, then plan again");
+                    .help("check that the inventory lists the correct hosts, then plan again");
         }
     }
 

@@ -143,7 +143,7 @@ final class HostTaskRun {
                         place,
                         Failure.of(Failure.Kind.REFUSED, place.title())
                                 .why("undefined on this host: " + String.join(", ", names))
-                                .help("the task that sets it did not run on " + host.name()),
+                                .help("the task that sets the variable did not run on " + host.name()),
                         watch);
             case CallResolution.Invalid(Diagnostic diagnostic) -> failed(place, invalidTask(place, diagnostic), watch);
             case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
@@ -282,7 +282,7 @@ final class HostTaskRun {
                                 (last ? "condition never met: " : "condition not met yet: ")
                                         + unmet.condition().text())
                         .why(!last ? seen : seen.isEmpty() ? times : times + ": " + seen)
-                        .help("if it only needs more time, raise `retries` (" + (maxAttempts - 1) + ") or `delay`"),
+                        .help("to wait longer, increase `retries` (" + (maxAttempts - 1) + ") or `delay`"),
                 true);
     }
 

@@ -438,7 +438,7 @@ final class ModuleCallRun<A extends Record, S> {
                         context.now(),
                         place,
                         ready.on()
-                                + " is back; waiting up to "
+                                + " is reachable again; waiting up to "
                                 + DurationText.print(given)
                                 + " for running commands to finish"));
             }
@@ -469,7 +469,7 @@ final class ModuleCallRun<A extends Record, S> {
             }
             case Change.Some<S> some ->
                 notConverged(
-                        "the change did not persist; still to do: " + lines(some.acts()),
+                        "the change did not persist; still pending: " + lines(some.acts()),
                         "check whether another tool (configuration management, a timer) reverts it");
             case Change.Blocked<S>(String why, String help, var _) -> notConverged(why, help);
         };

@@ -269,16 +269,16 @@ public final class PlanRunner {
     private static void checkNoPrompts(Plan plan, List<Play> plays) throws Failure {
         String why = "no terminal is available for the prompt";
         if (plays.stream().map(Play::strategy).anyMatch(Strategy::confirm)) {
-            throw Failure.of(Failure.Kind.REFUSED, "a play asks for approval between its batches")
+            throw Failure.of(Failure.Kind.REFUSED, "a play requires confirmation between batches")
                     .why(why)
-                    .help("run it in a terminal, or remove `confirm` from the strategy");
+                    .help("run the playbook in a terminal, or remove `confirm` from the strategy");
         }
         for (PlayPlan play : plan.plays()) {
             for (TaskPlan task : play.tasks()) {
                 if (task.asks()) {
                     throw Failure.of(Failure.Kind.REFUSED, "task `" + task.title() + "` prompts for input")
                             .why(why)
-                            .help("run it in a terminal, or give the task at " + task.where() + " a duration");
+                            .help("run the playbook in a terminal, or give the task at " + task.where() + " a duration");
                 }
             }
         }

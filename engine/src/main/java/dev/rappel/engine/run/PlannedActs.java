@@ -261,7 +261,7 @@ final class PlannedActs {
     Failure refusal(String title, List<Act> unapproved, boolean changed) {
         return Failure.of(
                         changed ? Failure.Kind.FAILED : Failure.Kind.STALE,
-                        title + " would do something that is not in the plan")
+                        title + " would make a change that is not in the plan")
                 .why(unapproved.stream()
                         .map(act -> counterpart(act).isPresent()
                                 ? act.subject() + " has changed since the plan was made"
@@ -273,8 +273,7 @@ final class PlannedActs {
                         .toList())
                 .help(
                         changed
-                                ? "check what has changed on the host; `rappel resume` shows what is left to do and"
-                                        + " asks again"
+                                ? "check what has changed on the host; `rappel resume` shows the remaining changes and asks for confirmation"
                                 : "plan again and review the differences");
     }
 

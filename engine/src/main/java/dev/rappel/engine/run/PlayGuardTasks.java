@@ -74,7 +74,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         });
         return failures.stream()
                 .findFirst()
-                .map(why -> new GuardVerdict.Denied(why, "wait until it succeeds", new Value.MapValue(evidence)));
+                .map(why -> new GuardVerdict.Denied(why, "wait until the guard passes", new Value.MapValue(evidence)));
     }
 
     /** The outcome of one iteration of a guard task. */

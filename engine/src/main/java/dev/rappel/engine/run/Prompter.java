@@ -44,8 +44,8 @@ public interface Prompter {
         @Override
         public Optional<String> answer(String question, Optional<Duration> deadline) throws Failure {
             throw Failure.of(Failure.Kind.REFUSED, "cannot prompt: " + question)
-                    .why("there is no terminal")
-                    .help("run it in a terminal");
+                    .why("no terminal is available")
+                    .help("run the playbook in a terminal");
         }
     };
 }

@@ -155,7 +155,7 @@ final class Rollback {
 
     private void tell(StartedChange last, Failure why) {
         context.emit(new Event.Message(
-                context.now(), last.place(), "this rollback is not in the journal: " + why.getMessage(), 0));
+                context.now(), last.place(), "this rollback could not be recorded in the journal: " + why.getMessage(), 0));
     }
 
     private void reportProgress(StartedChange change, String what) {
@@ -242,7 +242,7 @@ final class Rollback {
                 .reversed()
                 .forEach(b -> help.append("\n  ").append(b.line()));
         if (changes.stream().anyMatch(StartedChange::hasFollowUpSteps)) {
-            help.append("\nthe services that were running before were not restarted: they may depend on these changes");
+            help.append("\npreviously running services were not restarted because they may depend on these changes");
         }
         return help.toString();
     }

@@ -126,7 +126,7 @@ final class RollbackGuard implements AutoCloseable {
 
     private static Failure stillDown(AffectedMember member) {
         return Failure.of(Failure.Kind.STUCK, member.service() + " is still down on " + member.host())
-                .why("the rollback steps completed, but none of them started it")
+                .why("the rollback steps completed, but none of them started the service")
                 .help("start " + member.member().unit() + " on " + member.host()
                         + "; if it does not start, check its log");
     }

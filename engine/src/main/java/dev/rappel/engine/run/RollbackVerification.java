@@ -74,7 +74,7 @@ record RollbackVerification(List<StartedChange> changes, boolean servicesRestart
         }
         return irreversible.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Failure.of(Failure.Kind.STUCK, "not everything can be rolled back")
+                : Optional.of(Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back")
                         .why(String.join("; ", irreversible))
                         .help("check these changes manually; everything else was rolled back"));
     }

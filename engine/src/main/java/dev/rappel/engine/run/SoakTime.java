@@ -24,8 +24,7 @@ final class SoakTime {
      * login has never worked.
      */
     private static final String LOGIN_HELP =
-            "this login worked before the change: check the logs of sshd and PAM on the host,"
-                    + " from a session that is still open or from its console";
+            "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
 
     private final RunContext context;
     private final int play;
@@ -65,7 +64,7 @@ final class SoakTime {
         Optional<HostFailure> error = lost(host, "then the connection was lost", Optional.empty(), this::ping);
         return error.isPresent() || !newLogin
                 ? error
-                : lost(host, "now it refuses logins", Optional.of(LOGIN_HELP), context.hosts()::logIn);
+                : lost(host, "it now refuses SSH logins", Optional.of(LOGIN_HELP), context.hosts()::logIn);
     }
 
     /** A liveness probe. */

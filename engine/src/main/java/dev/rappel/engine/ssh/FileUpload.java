@@ -290,7 +290,7 @@ final class FileUpload {
     private Failure lost(String why) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
-                        "lost the connection to %s; %s is unchanged or completely replaced"
+                        "lost the connection to %s; %s is either unchanged or fully replaced"
                                 .formatted(hostConnection.target().name(), upload.target()))
                 .why(why);
     }

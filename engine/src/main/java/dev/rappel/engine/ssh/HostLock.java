@@ -184,7 +184,7 @@ final class HostLock {
         return Optional.of(LockHolder.of(after(WHO, response).toList())
                 .orElseThrow(() -> Failure.of(
                                 Failure.Kind.LOCKED,
-                                "another run is working on "
+                                "another run is in progress on "
                                         + connection.target().name())
                         .why("the lock holder's process is not visible to " + connection.user())
                         .help("wait for it to finish")));

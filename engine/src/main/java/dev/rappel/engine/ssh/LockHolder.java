@@ -125,7 +125,7 @@ record LockHolder(
                         Failure.Kind.LOCKED,
                         gone
                                 ? "the lock of an earlier run is still held on " + name
-                                : "another run is working on " + name)
+                                : "another run is in progress on " + name)
                 .why("held by %s since %s".formatted(who, since))
                 .help("%s\n  %s %skill %s"
                         .formatted(

@@ -8,7 +8,7 @@ public final class AnsibleVariableHints {
     private static final String PREFIX = "ansible_";
 
     private static final String ADDRESS =
-            "it is only defined for hosts that set it in the inventory; for the host's name, use `inventory_hostname`";
+            "this variable is only defined for hosts that set it in the inventory; for the host's name, use `inventory_hostname`";
 
     private static final String FACTS =
             "Rappel's facts have different names: add a `- facts:` task first and use `host.os`, `host.arch` and so on"

@@ -271,7 +271,7 @@ public final class NodeDecoder {
         } else if (given.isEmpty() && rule.required()) {
             problems.add(Diagnostic.error(
                             YamlErrorCode.MISSING_KEY, "one of " + listed(names) + " is missing", mapping.span())
-                    .label("one of them is required"));
+                    .label("one of these keys is required"));
         }
     }
 

@@ -27,8 +27,8 @@ final class NonBreakingSpaceCheck {
                         YamlErrorCode.NO_SPACE_AFTER_COLON,
                         "the character after this `:` is not an ASCII space",
                         text.part(key.start(1) - 1, key.end(1)))
-                .label(code + " only looks like one")
-                .note("YAML does not treat it as whitespace, so all of this is one string")
+                .label(code + " looks like a space")
+                .note("YAML does not treat this character as whitespace, so the key and value are read as one string")
                 .help("replace it with a space, or quote the string if this is intended"));
     }
 }

@@ -58,9 +58,8 @@ final class SupportedYamlTags {
     private static Diagnostic vault(SourceSpan span) {
         return Diagnostic.error(YamlErrorCode.VAULT, "this value is encrypted with ansible-vault", span)
                 .label("needs a vault password, which is not supported")
-                .help("print it with `ansible -m debug -a var=NAME HOST` or `ansible-vault"
-                        + " decrypt`, keep it in a file that is not shared, and mark it"
-                        + " `!secret` there");
+                .help("print the value with `ansible -m debug -a var=NAME HOST` or `ansible-vault"
+                        + " decrypt`, store it in a private file, and tag it `!secret`");
     }
 
     private static Diagnostic refused(String tag, SourceSpan span) {
@@ -72,7 +71,7 @@ final class SupportedYamlTags {
             return refused.note("Rappel never instantiates classes from tags");
         }
         return tag.startsWith(CORE)
-                ? refused.help("remove it: the type of a value is determined by where it is used")
+                ? refused.help("remove the tag: the type of a value is inferred from its context")
                 : refused.help("if this is a string that begins with `!`, quote it");
     }
 }

@@ -84,7 +84,7 @@ final class YamlErrorExplainer {
                             YamlErrorCode.UNCLOSED_QUOTE,
                             "text follows the closing quote",
                             source.span(problemAt, lineEnd(problemAt)))
-                    .label("the value ended before this")
+                    .label("unexpected text after the quoted value")
                     .help("quote the whole value; a `'` inside single quotes is written `''`"));
         }
         return Optional.empty();
@@ -175,7 +175,7 @@ final class YamlErrorExplainer {
                                 "no space after the `:`",
                                 source.span(start + key.start(2), start + key.end(2)))
                         .label("a space is missing here")
-                        .note("without it, this is a single string and not a key")
+                        .note("without the space, YAML reads this as a string instead of a key")
                         .help("write `"
                                 + key.group(1)
                                 + ": "
@@ -201,7 +201,7 @@ final class YamlErrorExplainer {
                             YamlErrorCode.INDENTATION,
                             "a key is not allowed here",
                             source.span(indentEnd(problemAt), problemAt))
-                    .label("its indentation matches none of the lines above")
+                    .label("the indentation does not match any preceding line")
                     .help("keys of the same mapping must start in the same column")));
         }
         return Optional.of(

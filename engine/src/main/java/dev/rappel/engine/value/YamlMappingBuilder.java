@@ -53,7 +53,7 @@ final class YamlMappingBuilder {
                             key.span())
                     .label("duplicate key")
                     .related(first.key().span(), "first defined here")
-                    .help("keep one of the two"));
+                    .help("remove one of the duplicate keys"));
         }
     }
 
@@ -72,8 +72,8 @@ final class YamlMappingBuilder {
         if (dialect == YamlReader.Dialect.PLAYBOOK) {
             problems.add(
                     Diagnostic.error(YamlErrorCode.MERGE_KEY, "merge keys are not allowed in a playbook", key.span())
-                            .note("a task must be readable without looking elsewhere")
-                            .help("write the keys out; merge keys are allowed in `vars_files`"));
+                            .note("each task must be self-contained")
+                            .help("list the keys explicitly; merge keys are allowed in `vars_files`"));
             return;
         }
         List<YamlNode> sources = value instanceof YamlNode.Sequence many ? many.items() : List.of(value);

@@ -114,7 +114,7 @@ final class YamlNodeBuilder {
                     YamlErrorCode.TOO_MANY_VALUES,
                     "more than " + YamlReader.MAX_VALUES + " values",
                     at,
-                    "values that aliases repeat are counted each time");
+                    "an aliased value is counted once per alias");
         }
     }
 

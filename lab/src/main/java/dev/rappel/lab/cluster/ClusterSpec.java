@@ -77,7 +77,7 @@ public record ClusterSpec(
                     .why(
                             members < 1 || members > 5
                                     ? "the lab supports clusters of 1, 3 or 5 members"
-                                    : "an even number of members tolerates no more failures than one member fewer")
+                                    : "an even number of members does not improve fault tolerance")
                     .help("use --members 1, 3 or 5");
         }
         return new ClusterSpec(
@@ -127,7 +127,7 @@ public record ClusterSpec(
         check(VALUE, value, "value of the etcd option " + name);
         if (RESERVED_FLAGS.contains(name)) {
             throw Failure.of(Failure.Kind.USAGE, "the option " + name + " cannot be overridden")
-                    .why("the lab sets it");
+                    .why("this option is managed by the lab");
         }
         Map<String, String> more = new LinkedHashMap<>(flags);
         more.put(name, value);

@@ -124,7 +124,7 @@ public final class LabCluster {
         ClusterStatus status = status();
         while (!status.settled()) {
             if (System.nanoTime() > end) {
-                throw Failure.of(Failure.Kind.FAILED, "the cluster version did not settle")
+                throw Failure.of(Failure.Kind.FAILED, "the cluster version did not converge")
                         .why("after " + timeout.toSeconds() + " s: " + status.members());
             }
             Thread.sleep(Duration.ofMillis(100));

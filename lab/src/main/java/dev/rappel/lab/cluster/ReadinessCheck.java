@@ -42,10 +42,10 @@ record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration timeo
         arguments.addAll(ClientToolSettings.curl(tls));
         LocalCommand.Result result = placed.run(LabMemberScripts.AWAIT, timeout, arguments);
         if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "etcd on " + placed.host().name() + " did not come up")
+            throw Failure.of(Failure.Kind.FAILED, "etcd on " + placed.host().name() + " did not become ready")
                     .why(
                             result.status() == 3
-                                    ? "its unit keeps failing"
+                                    ? "the systemd unit failed repeatedly"
                                     : "no response%s within %d s; %s"
                                             .formatted(
                                                     version.map(v -> " with version " + v)

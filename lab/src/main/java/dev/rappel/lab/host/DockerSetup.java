@@ -52,7 +52,7 @@ final class DockerSetup {
         if (!machine.root()) {
             throw Failure.of(Failure.Kind.REFUSED, "Docker is not responding")
                     .why(reason + "; only root may install or start it")
-                    .help("start Docker, or run this once as root on Debian or Ubuntu to install and start docker.io");
+                    .help("start Docker, or run this command once as root on Debian or Ubuntu to install and start docker.io");
         }
         boolean systemd = machine.init().equals("systemd");
         try (var _ = InterprocessLock.hold(lockFile)) {
@@ -105,7 +105,7 @@ final class DockerSetup {
             }
         }
         if (reason.contains("permission denied")) {
-            throw Failure.of(Failure.Kind.REFUSED, "this user may not use Docker")
+            throw Failure.of(Failure.Kind.REFUSED, "this user does not have permission to use Docker")
                     .why(reason)
                     .help("add this user to the docker group, or run as root");
         }

@@ -81,7 +81,7 @@ public sealed interface HostFault {
             case Pause() -> "paused";
             case Kill() -> "killed";
             case Reboot() -> "reboot";
-            case CutOff() -> "cut off the network";
+            case CutOff() -> "cut off from the network";
             case CutPorts(List<Integer> ports) ->
                 "cut off ports " + ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
             case FillDisk(String path, long left) -> "%s is full (%d bytes free)".formatted(path, left);

@@ -70,7 +70,7 @@ public final class HostImage {
         for (Packing packing : Packing.values()) {
             Path file = file(packing);
             if (Files.exists(file) && LocalMachine.real().has(packing.program)) {
-                try (var step = progress.start("host image: loading it from the cache")) {
+                try (var step = progress.start("host image: loading from the cache")) {
                     pipe(packing.program + " -dc <\"$1\" | docker load", file);
                     if (exists(docker, name())) {
                         step.done();

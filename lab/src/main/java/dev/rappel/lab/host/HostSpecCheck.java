@@ -26,7 +26,7 @@ final class HostSpecCheck {
 
     static void check(List<HostSpec> specs) throws Failure {
         if (specs.isEmpty() || specs.size() > MAX_HOSTS) {
-            throw usage("a lab has 1 to " + MAX_HOSTS + " hosts, not " + specs.size());
+            throw usage("a lab must have 1 to " + MAX_HOSTS + " hosts, not " + specs.size());
         }
         Set<String> seen = new HashSet<>();
         for (HostSpec spec : specs) {
@@ -49,7 +49,7 @@ final class HostSpecCheck {
             throw usage("host %s: \"%s\" is not a valid login user".formatted(host, options.user()));
         }
         if (options.sshPort() < 1 || options.sshPort() > 65_535) {
-            throw usage("host %s: %d is not a port".formatted(host, options.sshPort()));
+            throw usage("host %s: %d is not a valid port".formatted(host, options.sshPort()));
         }
         if (!SHELLS.contains(options.shell())) {
             throw usage("host %s: unsupported login shell %s (use /bin/bash, /bin/sh or /usr/bin/fish)"

@@ -47,7 +47,7 @@ final class HostStartup {
         String image = HostImage.ready(docker, cache, progress);
         if (LabHosts.labs(docker).contains(lab)) {
             throw Failure.of(Failure.Kind.REFUSED, "a lab named " + lab + " already exists")
-                    .help("rappel lab down --name " + lab + " removes it; or choose another name");
+                    .help("remove it with rappel lab down --name " + lab + ", or choose another name");
         }
         boolean succeeded = false;
         try {

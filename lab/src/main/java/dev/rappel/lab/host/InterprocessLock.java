@@ -53,7 +53,7 @@ final class InterprocessLock implements AutoCloseable {
                     .cause(e);
         }
         throw Failure.of(Failure.Kind.FAILED, "timed out waiting for another lab command")
-                .why("it has held " + file + " for " + TIMEOUT.toMinutes() + " minutes");
+                .why("that command has held the lock " + file + " for " + TIMEOUT.toMinutes() + " minutes");
     }
 
     private static boolean tryAcquire(FileChannel channel) throws IOException {

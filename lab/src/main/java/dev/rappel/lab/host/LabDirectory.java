@@ -82,7 +82,7 @@ public record LabDirectory(String lab, Path path) {
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read a file of lab " + lab)
                     .why(file + ": " + e.getMessage())
-                    .help("rappel lab down --name " + lab + ", then rappel lab up, recreates the lab")
+                    .help("recreate the lab: rappel lab down --name " + lab + ", then rappel lab up")
                     .cause(e);
         }
     }

@@ -118,7 +118,7 @@ final class LabDockerDaemon {
             }
             Files.deleteIfExists(stateFile);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.STUCK, "cannot stop the Docker that the lab started")
+            throw Failure.of(Failure.Kind.STUCK, "cannot stop the Docker daemon started by the lab")
                     .why(String.valueOf(e.getMessage()))
                     .help("see " + stateFile)
                     .cause(e);

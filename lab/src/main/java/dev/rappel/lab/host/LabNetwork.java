@@ -59,7 +59,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
             if (last.contains("already exists")) {
                 throw Failure.of(Failure.Kind.REFUSED, "a lab named " + lab + " already exists")
                         .why(last)
-                        .help("rappel lab down --name " + lab + " removes it");
+                        .help("remove it with rappel lab down --name " + lab);
             }
             if (!last.contains("overlap")) {
                 break;

@@ -178,7 +178,7 @@ public record LoadSpec(
             String scheme = String.valueOf(endpoint.getScheme());
             if (endpoint.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
                 throw usage(
-                        "`" + endpoint + "` is not an endpoint",
+                        "`" + endpoint + "` is not a valid endpoint",
                         "use a URL such as http://10.0.0.1:2379 or https://etcd1:2379");
             }
             if (scheme.equals("https") && tls.isEmpty()) {
@@ -201,10 +201,10 @@ public record LoadSpec(
         if (valueSize < 1 || valueSize > 1_000_000) {
             throw usage(
                     "invalid value size: " + valueSize + " bytes",
-                    "choose 1 to 1000000: etcd rejects requests above 1.5 MiB");
+                    "use 1 to 1000000 bytes; etcd rejects requests above 1.5 MiB");
         }
         if (!callDeadline.isPositive() || !timeout.isPositive() || !verifyDeadline.isPositive()) {
-            throw usage("deadlines must be positive", "choose at least 1 ms");
+            throw usage("deadlines must be positive", "use at least 1 ms");
         }
         if (prefix.isEmpty()) {
             throw usage("the key prefix is empty", "set a prefix; an empty one would match every key");

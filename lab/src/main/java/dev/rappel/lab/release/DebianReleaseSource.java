@@ -44,7 +44,7 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
             step.now("apt-get download etcd-server etcd-client");
             LocalCommand.Result result = apt(packages, List.of(), download(id)).run();
             if (!result.ok()) {
-                step.now("apt-get update, into a temporary directory");
+                step.now("running apt-get update in a temporary directory");
                 List<String> listOptions = privateListOptions(work.resolve("apt"));
                 apt(packages, listOptions, List.of("update")).run();
                 step.now("apt-get download etcd-server etcd-client");

@@ -43,7 +43,7 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
     public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
         try (HttpDownload download = new HttpDownload(deadlines)) {
             boolean perVersionOnly = kind == ArchiveOrigin.Kind.OFFICIAL;
-            String reason = "it has no " + id.archiveName() + " (HTTP 404)";
+            String reason = id.archiveName() + " was not found (HTTP 404)";
             for (String directory : List.of(id.versionDirectory() + "/", "")) {
                 if (directory.isEmpty() && perVersionOnly) {
                     break;

@@ -33,7 +33,7 @@ public enum ReleaseArch {
             case "ppc64le" -> PPC64LE;
             case "s390x" -> S390X;
             default ->
-                throw Failure.of(Failure.Kind.REFUSED, "etcd has no releases for this machine's processor, " + name)
+                throw Failure.of(Failure.Kind.REFUSED, "etcd has no releases for this machine's architecture, " + name)
                         .help("run the lab on amd64, arm64, ppc64le or s390x");
         };
     }

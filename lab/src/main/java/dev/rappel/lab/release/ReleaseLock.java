@@ -43,7 +43,7 @@ final class ReleaseLock implements AutoCloseable {
         try {
             long limit = System.nanoTime() + timeout.toNanos();
             while (attempt(file).isEmpty()) {
-                step.now("another rappel (process " + holder(file) + ") is fetching it; waiting");
+                step.now("another rappel (process " + holder(file) + ") is fetching this release; waiting");
                 if (System.nanoTime() > limit) {
                     throw Failure.of(Failure.Kind.REFUSED, "timed out waiting for " + id)
                             .why("process %s has been fetching this release for more than %d s"

@@ -220,7 +220,7 @@ public final class ReleaseStore {
                 .why("its SHA-256 is %s, but %s lists %s".formatted(sha256, ReleaseId.SUMS, expectedSha256))
                 .help(
                         stored
-                                ? "remove it so that it is fetched again: rm " + archive
+                                ? "remove the archive to fetch it again: rm " + archive
                                 : "the archive is corrupt or has been modified, and was discarded");
     }
 
@@ -244,7 +244,7 @@ public final class ReleaseStore {
                 : "; versions that need no archive: %s, %s"
                         .formatted(DebianReleaseSource.VERSION, GoReleaseSource.pinned());
         return Failure.of(Failure.Kind.REFUSED, id + " is not available")
-                .why("no source has it")
+                .why("the release was not found in any source")
                 .help(put + alternative);
     }
 }

@@ -70,7 +70,7 @@ public final class SshAgent {
             }
             int length = read(channel, 4).getInt();
             if (length < 1 || length > MAX_RESPONSE_BYTES) {
-                throw new IOException("the agent sent " + length + " bytes");
+                throw new IOException("invalid response length from the agent: " + length + " bytes");
             }
             ByteBuffer in = read(channel, length);
             int kind = in.get() & 0xff;

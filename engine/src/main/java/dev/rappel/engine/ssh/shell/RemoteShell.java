@@ -275,14 +275,14 @@ public final class RemoteShell {
         if (!gone && !(script.impact() instanceof Script.Impact.Any)) {
             return Failure.of(Failure.Kind.UNREACHABLE, connection.target().name() + " stopped responding")
                     .why("a read-only command did not finish within %s s".formatted(seconds(script.deadline())))
-                    .help("check its console: the host or one of its disks may be hung");
+                    .help("check the console: the host or one of its disks may be hung");
         }
         return Failure.of(
                         Failure.Kind.FAILED,
                         "a script on %s did not finish within %s s"
                                 .formatted(connection.target().name(), seconds(script.deadline())))
                 .why((gone
-                                ? "it was killed, along with its child processes"
+                                ? "the script was killed, along with its child processes"
                                 : "the script could not be killed and may still be running")
                         + ShellQuoting.commandSuffix(script.text()))
                 .evidence(ShellQuoting.lastLines(printed, 8).stream()
@@ -309,7 +309,7 @@ public final class RemoteShell {
                         Failure.Kind.FAILED,
                         "the shell on %s exited while a script was running"
                                 .formatted(connection.target().name()))
-                .why("it was killed; it is not known whether the script finished")
+                .why("the shell was killed; the script may not have finished")
                 .evidence(ShellQuoting.lastLines(exec.rest(true), 5));
     }
 

@@ -117,14 +117,14 @@ public record ConnectFailureExplainer(
     Failure noAnswer(Duration limit) {
         return failure(SshReason.TIMEOUT)
                 .why("no response within " + seconds(limit) + ": the host is down, or a firewall is dropping packets")
-                .help("is " + settings.address() + " the right address? Try: " + sshCommand());
+                .help("check that " + settings.address() + " is the correct address; try: " + sshCommand());
     }
 
     Failure noRoute(String reason) {
         SourceAddress source = settings.source();
         return failure(SshReason.NO_ROUTE)
                 .why(source.equals(SourceAddress.ANY) ? reason : reason + " (" + source + ")")
-                .help("ip route get " + quoted(settings.address()) + " shows the route in use");
+                .help("check the route with: ip route get " + quoted(settings.address()));
     }
 
     Failure silent(Duration limit) {
@@ -138,7 +138,7 @@ public record ConnectFailureExplainer(
     Failure slowLogin(Duration limit) {
         return failure(SshReason.TIMEOUT)
                 .why("authentication did not complete within " + seconds(limit))
-                .help("the agent may be waiting for a confirmation, or the host for DNS; try: " + sshCommand());
+                .help("the agent may be waiting for a confirmation, or sshd for a DNS lookup; try: " + sshCommand());
     }
 
     /** Returns the failure for a server that closed the connection before sending its SSH banner. */
@@ -147,7 +147,7 @@ public record ConnectFailureExplainer(
                 ? failure(SshReason.CONNECTION_CLOSED).why("the server closed the connection immediately")
                 : failure(SshReason.CONNECTION_CLOSED).why("the server closed the connection: " + words);
         return failure.help(
-                "sshd does this after too many concurrent logins (MaxStartups) or failed logins (PerSourcePenalties);"
+                "sshd drops connections after too many concurrent logins (MaxStartups) or failed logins (PerSourcePenalties);"
                         + " wait a minute, and check its journal for the cause");
     }
 
@@ -353,7 +353,7 @@ public record ConnectFailureExplainer(
             }
         }
         if (left > 0) {
-            why += "; not tried because the host allows no more attempts: " + left + (left == 1 ? " key" : " keys");
+            why += "; skipped after reaching the host's limit on authentication attempts: " + left + (left == 1 ? " key" : " keys");
         }
         List<String> expired = invalidCertificates(tried, keys);
         for (String note :
@@ -380,8 +380,7 @@ public record ConnectFailureExplainer(
                     + " host's sshd_config)";
 
     private static final String JUMP_LOGIN_HELP =
-            "jump hosts support key authentication only; log in to it yourself first and keep that connection open"
-                    + " (ControlMaster and ControlPersist in your ssh configuration), and Rappel will reuse it";
+            "jump hosts support key authentication only; log in to the jump host manually and keep the connection open for Rappel to reuse (ControlMaster and ControlPersist in your ssh configuration)";
 
     private static final String SPECIFY_KEY_HELP =
             "specify the key that the host accepts: ansible_ssh_private_key_file, or IdentityFile with IdentitiesOnly"
