@@ -23,7 +23,7 @@ public record AvailabilityArguments(
         @ExampleValue("true")
         boolean writes,
 
-        @Doc("The key for write probes. It is not deleted afterwards, and nothing else may use it.")
+        @Doc("The key for write probes. It is not deleted afterwards, and must not be used by other clients.")
         @DefaultValue("rappel/availability")
         @ExampleValue("ops/probe")
         String writeKey,

@@ -30,8 +30,8 @@ public final class AvailabilityModule implements Module<AvailabilityArguments, A
                 Monitors the cluster's availability to clients from this task until the end \
                 of the run, with continuous linearizable reads through every member and \
                 optional writes to one key. A read that fails on one member is retried on \
-                the others, and counts as an error if none answers within two seconds. The \
-                final report shows errors, the longest gap between answers, elections and \
+                the others, and counts as an error if none responds within two seconds. The \
+                final report shows errors, the longest gap between reads, elections and \
                 each member's downtime, by phase. Each host of a roll is one phase, the \
                 leadership transfers of a roll are another, and so is each other task.\
                 """, """
@@ -60,7 +60,7 @@ public final class AvailabilityModule implements Module<AvailabilityArguments, A
                         List.of(Act.quiet(
                                 Act.Kind.CHECK,
                                 NAME,
-                                "watched during the run"
+                                "monitored during the run"
                                         + (call.args().writes()
                                                 ? ", with writes to "
                                                         + call.args().writeKey()

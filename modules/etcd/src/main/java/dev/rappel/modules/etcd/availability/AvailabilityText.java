@@ -18,8 +18,7 @@ final class AvailabilityText {
     private static final Duration MIN_OUTAGE = Duration.ofMillis(250);
 
     private static final String LEGEND =
-            "(gap: the longest time that no member answered a read; away: the longest time that a single member did"
-                    + " not)";
+            "(gap: the longest time without a successful read; away: the longest downtime of a single member)";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final double MILLIS = 1e3;

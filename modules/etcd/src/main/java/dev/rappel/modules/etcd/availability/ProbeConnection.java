@@ -111,7 +111,7 @@ final class ProbeConnection {
     }
 
     private Failure wrongCluster() {
-        return Failure.of(Failure.Kind.FAILED, "a member of another cluster answers on " + host());
+        return Failure.of(Failure.Kind.FAILED, "a member of another cluster is listening on " + host());
     }
 
     /**

@@ -92,7 +92,7 @@ public final class CertificateFilesModule implements Module<CertificateFilesArgu
         }
         if (verifies(call.args())) {
             acts.add(Act.quiet(
-                    Act.Kind.CHECK, "connections", "verify that the member serves with the new certificates"));
+                    Act.Kind.CHECK, "connections", "verify that the member presents the new certificates"));
         }
         return new Change.Some<>(acts, new State(List.of()), Set.of());
     }
@@ -134,7 +134,7 @@ public final class CertificateFilesModule implements Module<CertificateFilesArgu
         String unit = call.args().access().unit();
         List<HostProblem> problems = StartupFilesCheck.findings(host, discovery.on(host, unit), connections);
         if (!problems.isEmpty()) {
-            throw Failure.of(Failure.Kind.FAILED, "the new certificates do not work")
+            throw Failure.of(Failure.Kind.FAILED, "the new certificates failed verification")
                     .why(problems.getFirst().what())
                     .help(problems.getFirst().help());
         }

@@ -16,7 +16,7 @@ public record ExpiredCaRestartArguments(
         @ExampleValue("etcd-main")
         String unit,
 
-        @Doc("How long the member may take to stop, and again to start.")
+        @Doc("The timeout for stopping the member, and for starting it.")
         @DefaultFromVariable("etcd_start_deadline")
         @ExampleValue("10m")
         Optional<Duration> deadline) {}

@@ -37,7 +37,7 @@ public final class ExpiredCaRestartModule implements Module<ExpiredCaRestartArgu
                 Restarts a member that still runs with an expired CA after \
                 `etcd.certificate_files` has replaced it, and starts a stopped member. Run \
                 it on all members at once: the cluster is unavailable until a majority is \
-                back. A running member whose CA is valid is left alone.\
+                running. A running member with a valid CA is not restarted.\
                 """, """
                 - name: Restart all members with the new CA
                   etcd.expired_ca_restart:

@@ -61,7 +61,7 @@ final class NewCertificateCheck {
                 add(
                         member,
                         "its peer certificate is still signed by the old CA",
-                        "put a new one in the directory, and run the playbook once to install it");
+                        "add a new peer certificate to the directory, and run the playbook once to install it");
                 return;
             }
         }
@@ -77,7 +77,7 @@ final class NewCertificateCheck {
                 add(
                         member,
                         "the CA in its " + option + " has expired",
-                        "put a valid one in the directory, with the same name as "
+                        "add a valid CA certificate to the directory, with the same name as "
                                 + member.current().file(option).orElseThrow().path());
             }
         }
@@ -87,7 +87,7 @@ final class NewCertificateCheck {
         if (members.size() <= configured / 2) {
             add(
                     member,
-                    "an expired CA must be replaced on all members at once, and the play has %d of %d"
+                    "an expired CA must be replaced on all members at once, but the play includes only %d of %d"
                             .formatted(members.size(), configured),
                     "run the playbook on all hosts of the cluster");
         }
@@ -95,7 +95,7 @@ final class NewCertificateCheck {
 
     private void member(RenewedMember member) throws Failure {
         if (member.current().files().isEmpty()) {
-            add(member, "etcd is not configured with certificates", "configure TLS for it first");
+            add(member, "etcd is not configured with certificates", "configure TLS for etcd first");
         } else if (member.newFiles().isEmpty()) {
             String names = member.current().files().values().stream()
                     .map(HostFile::path)
@@ -105,7 +105,7 @@ final class NewCertificateCheck {
             add(
                     member,
                     "no new files were found",
-                    "put them in a subdirectory named after the host, with the same names as on the host: " + names);
+                    "place the new files in a subdirectory named after the host, with the same names as on the host: " + names);
         }
         for (String prefix : MemberTlsFiles.KEY_PAIR_PREFIXES) {
             Optional<PemReader> cert = member.newFiles(prefix + "cert-file");
@@ -188,14 +188,14 @@ final class NewCertificateCheck {
             add(
                     member,
                     name + " is not valid for " + role,
-                    "issue one that is valid for both TLS servers and clients: members act as both");
+                    "issue a certificate that is valid for both TLS servers and clients: members act as both");
         } else if (CertificateChainCheck.of(chain, authorities)
                 && !CertificateChainCheck.of(chain, authorities, usage)) {
             add(
                     member,
                     name + " is not valid for " + role
                             + ": the extended key usage of a CA in its chain does not allow it",
-                    "issue it from a CA that permits serverAuth and clientAuth");
+                    "issue the certificate from a CA that permits serverAuth and clientAuth");
         }
     }
 
@@ -215,7 +215,7 @@ final class NewCertificateCheck {
                 add(
                         member,
                         name + " is not valid for " + host + ", the member's address",
-                        "issue one with that subjectAltName");
+                        "issue a certificate with that address as a subjectAltName");
             }
         }
     }
@@ -260,7 +260,7 @@ final class NewCertificateCheck {
                                         leaf.getSubjectX500Principal().getName(),
                                         other.current().host(),
                                         String.join(", ", common.isEmpty() ? hosts : common)),
-                        "issue one with that name");
+                        "issue a certificate with an accepted name");
                 return;
             }
         }

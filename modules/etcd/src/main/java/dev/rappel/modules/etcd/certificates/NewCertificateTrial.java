@@ -59,8 +59,7 @@ final class NewCertificateTrial {
                                         peer.name(),
                                         given.get().name(),
                                         refusal.get().why()),
-                        "issue one whose subjectAltName includes the host's source address, which `ip route"
-                                + " get PEER` shows, and that is not revoked"));
+                        "issue a certificate whose subjectAltName includes the host's source address (see `ip route get PEER`), and check that it is not revoked"));
             }
         }
         return Optional.empty();

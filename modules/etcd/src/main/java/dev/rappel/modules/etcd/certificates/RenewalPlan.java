@@ -90,12 +90,10 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
     String description() {
         return switch (step) {
             case REPLACE ->
-                "the CA has expired, so a restarted member could not rejoin the others: all members get the new CA and"
-                        + " certificates, and restart at the same time; the cluster is unavailable meanwhile";
+                "the CA has expired, so a restarted member could not rejoin the cluster; all members receive the new CA and certificates and restart at the same time, which causes an outage";
             case TRUST ->
-                "all members are restarted to trust the new CA in addition to the old one; the new certificates follow"
-                        + " in another run";
-            case CERTIFICATES -> "the members get new certificates, without a restart";
+                "all members are restarted to trust the new CA in addition to the old one; the new certificates are installed in the next run";
+            case CERTIFICATES -> "new certificates are installed without a restart";
             case DROP -> "the old CA is removed, which restarts the members";
             case NONE -> "";
         };
@@ -111,7 +109,7 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
                         ? "the old CA is still trusted: once no client needs it, run this playbook with -e"
                                 + " etcd_drop_old_authority=true"
                         : "";
-            case REPLACE -> "give clients the new CA, and certificates that it has signed";
+            case REPLACE -> "distribute the new CA, and certificates signed by it, to the clients";
             case DROP -> "";
         };
     }

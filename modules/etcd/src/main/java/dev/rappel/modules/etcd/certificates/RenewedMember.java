@@ -112,7 +112,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
         }
         if (!Sha256.of(old.text().getBytes(StandardCharsets.ISO_8859_1)).equals(old.sha256())) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot add a CA to " + old.path() + " on " + current.host())
-                    .why("the file also holds a private key")
+                    .why("the file also contains a private key")
                     .help("point " + option + " to a file with only certificates");
         }
         StringBuilder text = new StringBuilder();

@@ -85,7 +85,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         if (end.isBefore(Instant.now())) {
             throw Failure.of(Failure.Kind.FAILED, "the certificate of the member on " + host.name() + " has expired")
                     .why(path + " expired on " + end)
-                    .help("renew it; the member reloads it without a restart");
+                    .help("renew the certificate; the member reloads it without a restart");
         }
     }
 

@@ -70,7 +70,7 @@ public final class ClusterHealthCheck {
             boolean lost = state.answered().stream().anyMatch(a -> a.status().leader() == 0);
             summary = lost ? "the quorum is lost, and the cluster serves no requests" : "no quorum was found";
             help = lost
-                    ? "start members until a majority is running; if they are permanently lost: etcd-restore.yml"
+                    ? "start members until a majority is running; if they are permanently lost, run etcd-restore.yml"
                     : "";
         } else {
             summary = state.alarms().isEmpty() ? "still serving" : "serving reads only";
@@ -117,7 +117,7 @@ public final class ClusterHealthCheck {
                 found.add(new ClusterProblem(
                         a.host(),
                         (status.raftIndex() - status.raftApplied()) + " log entries are not applied yet",
-                        "wait until it has caught up"));
+                        "wait until the member has caught up"));
             }
         }
         found.addAll(alarms(state, _ -> true));
@@ -202,8 +202,7 @@ public final class ClusterHealthCheck {
                 found.add(new ClusterProblem(
                         "member " + describe(listed),
                         "not on any host of this play",
-                        "add its host to the play: to its inventory group, and to -l if used; if it is permanently"
-                                + " lost: etcd-replace-member.yml -e etcd_remove="
+                        "add its host to the inventory group, and to -l if used; if the member is permanently lost, run etcd-replace-member.yml -e etcd_remove="
                                 + (listed.name().isEmpty() ? MemberStatus.hex(listed.id()) : listed.name())));
             }
         } else if (missing.size() > state.silent().size()) {
@@ -226,7 +225,7 @@ public final class ClusterHealthCheck {
             if (other != null) {
                 found.add(new ClusterProblem(
                         a.host(),
-                        "its endpoint leads to the member on " + other,
+                        "its endpoint points to the member on " + other,
                         "set etcd_endpoint for each host to the address of its own member"));
             }
             clusters.add(MemberStatus.hex(a.status().cluster()));
@@ -260,7 +259,7 @@ public final class ClusterHealthCheck {
             if (!a.members().isEmpty() && !sameMembers(a.members(), state.listed())) {
                 found.add(new ClusterProblem(
                         a.host(),
-                        "its member list differs from that of the others",
+                        "its member list differs from that of the other members",
                         "check whether a membership change is under way: etcdctl member" + " list"));
             }
         }
@@ -270,14 +269,13 @@ public final class ClusterHealthCheck {
         return DefaultMembers.in(state).stream()
                 .findFirst()
                 .map(lone ->
-                        ("%1$s runs a single-member etcd on localhost that has data; to make it a member of the other"
-                                        + " cluster, stop it there (systemctl stop %2$s), move its data aside with"
+                        ("%1$s runs a non-empty single-member etcd on localhost; to add the host to the other cluster, stop etcd (systemctl stop %2$s), move its data aside with"
                                         + " etcd-replace-member.yml -e etcd_remove=%1$s, then run that playbook without"
                                         + " etcd_remove")
                                 .formatted(
                                         lone.host(),
                                         state.units().getOrDefault(lone.host(), MemberAccess.DEFAULTS.unit())))
-                .orElse("select one cluster at a time with -l, or give the play a strategy with partition");
+                .orElse("select one cluster at a time with -l, or set `partition` in the play's strategy");
     }
 
     static boolean sameMembers(List<ListedMember> a, List<ListedMember> b) {
@@ -318,7 +316,7 @@ public final class ClusterHealthCheck {
                                             + " says "
                                             + state.name(a.status().leader()))
                                     .collect(Collectors.joining(", ")),
-                    "wait a moment: leadership is changing"));
+                    "wait for the leader election to finish"));
         }
     }
 
@@ -338,8 +336,8 @@ public final class ClusterHealthCheck {
                                         + " disarm";
                             case MemberAlarm.CORRUPT ->
                                 replaceHelp(state, alarm.member() == 0 ? "ID" : MemberStatus.hex(alarm.member()))
-                                        + "; only then etcdctl alarm disarm";
-                            default -> "find the cause, then etcdctl alarm disarm";
+                                        + "; only then run etcdctl alarm disarm";
+                            default -> "fix the cause, then run etcdctl alarm disarm";
                         }))
                 .toList();
     }

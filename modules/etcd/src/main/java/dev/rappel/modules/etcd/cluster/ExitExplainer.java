@@ -44,8 +44,7 @@ enum ExitExplainer {
     /** Logged by 3.6 on data written through the v2 API (storage/util.go, apply_v2.go). */
     V2_KEYS(
             "detected disallowed (?:custom content in v2store|v2 WAL)",
-            "its data contains v2 keys, with which 3.6 does not start: reinstall 3.5; the plan of"
-                    + " etcd-upgrade-3.5-to-3.6.yml shows how to delete them"),
+            "its data contains v2 keys, which prevent 3.6 from starting; reinstall 3.5, then see the plan of etcd-upgrade-3.5-to-3.6.yml for how to delete them"),
     /**
      * Logged by a new member that tries to join (etcdserver/cluster_util.go,
      * isCompatibleWithCluster).

@@ -69,14 +69,14 @@ public record OtherEtcdInstances(
         if (managed.isPresent()) {
             return "upgrade or restore " + managed.get() + " itself: it manages its own etcd";
         } else if (servers.isPresent()) {
-            return "put the hosts at those addresses in the group, and remove this one";
+            return "replace this host in the inventory group with the hosts at those addresses";
         } else if (!units.isEmpty()) {
-            return "name its unit: -e etcd_unit=" + String.join(" or -e etcd_unit=", units);
+            return "specify the unit: -e etcd_unit=" + String.join(" or -e etcd_unit=", units);
         } else if (container) {
-            return "change it with the tool that manages the container; to check its health, set etcd_endpoint and,"
+            return "manage this etcd with your container tooling; to check its health, set etcd_endpoint and,"
                     + " for TLS, etcd_client_cacert, etcd_client_cert and etcd_client_key";
         } else if (!users.isEmpty()) {
-            return "start it from a system unit instead";
+            return "run etcd as a system unit instead";
         }
         return "set etcd_unit to the unit that starts etcd itself, or set etcd_endpoint";
     }

@@ -49,7 +49,7 @@ public final class QuorumGuard {
                 ? new GuardVerdict.Denied(
                         GuardVerdict.Reason.LEADER,
                         host + " is the leader",
-                        "leadership keeps returning to it; wait until elections stop, then run" + " again",
+                        "the member is repeatedly re-elected leader; wait until elections stop, then run" + " again",
                         verdict.seen())
                 : verdict;
     }
@@ -80,9 +80,7 @@ public final class QuorumGuard {
         if (!state.isOneCluster()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.UNKNOWN_STATE,
-                    "the hosts of this play belong to several clusters, and it is unknown which one "
-                            + host
-                            + " belongs to",
+                    "the hosts of this play belong to several clusters, and the cluster of " + host + " is unknown",
                     ClusterProblem.help(ClusterHealthCheck.findings(state)),
                     values);
         }
@@ -124,10 +122,10 @@ public final class QuorumGuard {
                             + " are needed"
                             + (unhealthy.isEmpty() ? "" : "; unhealthy: " + String.join(", ", unhealthy)),
                     unhealthy.isEmpty()
-                            ? "a two-member cluster cannot lose a member: add a third"
+                            ? "a two-member cluster tolerates no failure: add a third member"
                             : "bring "
                                     + String.join(", ", unhealthy)
-                                    + " back first; a permanently lost member counts until it is removed:"
+                                    + " back first; a permanently lost member counts towards the quorum until it is removed:"
                                     + " etcd-replace-member.yml -e etcd_remove=NAME",
                     values);
         }

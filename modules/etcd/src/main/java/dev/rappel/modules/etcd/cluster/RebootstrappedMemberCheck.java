@@ -44,7 +44,7 @@ final class RebootstrappedMemberCheck {
     private static ClusterProblem finding(ClusterState state, MemberReport.Answered alone, ListedMember before) {
         return new ClusterProblem(
                 alone.host(),
-                "lost its data and formed a cluster of its own; the others still list it as "
+                "lost its data and bootstrapped a new cluster; the other members still list it as "
                         + ClusterHealthCheck.describe(before),
                 ClusterHealthCheck.replaceHelp(state, MemberStatus.hex(before.id())));
     }

@@ -114,7 +114,7 @@ record RunningMemberOptions(
                     .help(other.help());
         } else if (reply.status() == 7) {
             throw Failure.of(Failure.Kind.FAILED, "cannot query the unit " + unit + " on " + host.name())
-                    .why("systemctl show did not answer")
+                    .why("systemctl show did not respond")
                     .help("check: systemctl status " + unit + "; without systemd, set etcd_endpoint");
         } else if (reply.status() == 8) {
             throw Failure.of(Failure.Kind.FAILED, "the member cannot be found")

@@ -126,7 +126,7 @@ public final class ConfigTranslator {
                 before.isDefault(setting.name(), setting.value()) ? drop(setting, why) : refuse(setting, why);
             case SAME ->
                 config.value(rule.get().to()).filter(setting.value()::equals).isPresent()
-                        ? drop(setting, "it is the same as " + rule.get().to())
+                        ? drop(setting, "it has the same value as " + rule.get().to())
                         : refuse(setting, why);
             case ONE -> setting.value().contains(",") ? refuse(setting, why) : singleItem(setting);
             default -> keep(setting);
@@ -359,7 +359,7 @@ public final class ConfigTranslator {
                 setting.written(),
                 Objects.requireNonNull(setting.location()).at(),
                 why,
-                "change or remove it manually on all members, restart them, and try again"));
+                "change or remove the option manually on all members, restart them, and try again"));
         return keep(setting);
     }
 }

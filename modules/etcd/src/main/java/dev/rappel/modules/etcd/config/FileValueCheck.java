@@ -55,7 +55,7 @@ public final class FileValueCheck {
         boolean bool = plain && BOOLEAN.matcher(value).matches();
         String expected = switch (option.kind()) {
             case NUMBER -> number ? "" : "a number, without quotes";
-            case NANOSECONDS -> number ? "" : "nanoseconds: a number, without quotes";
+            case NANOSECONDS -> number ? "" : "a number of nanoseconds, without quotes";
             case TRUTH -> bool ? "" : "true or false, without quotes";
             case LIST -> list ? "" : "a list, in brackets";
             case TEXT -> list ? "a string" : number || bool ? "quotes around it" : "";

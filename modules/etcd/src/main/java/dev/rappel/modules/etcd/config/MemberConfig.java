@@ -121,7 +121,7 @@ public record MemberConfig(
             } else {
                 trouble = Optional.of("the unit starts "
                         + program
-                        + ", so the member's flags can only be read while it is running: start it");
+                        + ", so the member's flags can only be read while it is running; start the member first");
             }
             return withFile(program, wrapper, flags, trouble);
         }

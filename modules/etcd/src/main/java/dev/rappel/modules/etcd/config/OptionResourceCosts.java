@@ -30,11 +30,11 @@ public final class OptionResourceCosts {
             case "snapshot-count" ->
                 number(value)
                         .map(count -> minor.compareTo(TRIMS_MEMORY) < 0
-                                ? "up to %d changes stay in memory".formatted(count + CATCH_UP_ENTRIES)
-                                : "a snapshot on disk every %d changes, no memory".formatted(count));
+                                ? "up to %d log entries are retained in memory".formatted(count + CATCH_UP_ENTRIES)
+                                : "a snapshot is written every %d log entries; memory use is unaffected".formatted(count));
             case "quota-backend-bytes" ->
                 quota(value)
-                        .map(bytes -> "the database may take %s on disk, and as much memory to be fast"
+                        .map(bytes -> "the database may use up to %s of disk, and needs as much memory to perform well"
                                 .formatted(QuantityText.size(bytes)))
                         .or(() -> value.startsWith("-")
                                 ? Optional.of("the database may fill the disk")
@@ -46,12 +46,12 @@ public final class OptionResourceCosts {
 
     private static String retention(String value, UnaryOperator<String> other) {
         if (value.matches("0[a-z]*")) {
-            return "all changes stay on disk until they are compacted manually";
+            return "all revisions are retained until they are compacted manually";
         } else if (other.apply("auto-compaction-mode").equals("revision")) {
-            return "the last " + value + " changes stay on disk";
+            return "the last " + value + " revisions are retained";
         }
         String time = value.matches("[0-9]+") ? value + "h" : value;
-        return "the changes of the last " + time + " stay on disk";
+        return "revisions from the last " + time + " are retained";
     }
 
     /** Returns the limit in bytes for a {@code quota-backend-bytes} value; empty if unlimited. */

@@ -46,7 +46,7 @@ public final class OptionSetter {
                         "the configuration file of etcd "
                                 + minor
                                 + " has no key for it, and etcd ignores flags when it has a configuration file",
-                        "omit it, or configure the member with flags instead")));
+                        "omit the option, or configure the member with flags instead")));
         // The binary on the host validates only flags and variables beforehand, so check file
         // values here.
         wanted.forEach((name, value) -> {

@@ -20,7 +20,7 @@ public record DowngradeArguments(
         @DefaultValue("enabled")
         State state,
 
-        @Doc("How long to wait for that state.") @DefaultValue("60s") @ExampleValue("2m")
+        @Doc("How long to wait for the requested state.") @DefaultValue("60s") @ExampleValue("2m")
         Duration timeout,
 
         @FlattenedRecord MemberAccess access) {

@@ -95,7 +95,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         Optional<String> other = DowngradeProgress.target(state).filter(t -> !DowngradeProgress.is(t, target));
         if (other.isPresent()) {
             return new Change.Blocked<>(
-                    "a downgrade to " + other.get() + " is in progress", "finish or cancel that first");
+                    "a downgrade to " + other.get() + " is in progress", "finish or cancel that downgrade first");
         }
         if (DowngradeProgress.untilEnabled(state, target).isEmpty()) {
             return new Change.None<>();
@@ -116,7 +116,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                 List.of(
                         on
                                 ? Act.quiet(
-                                        Act.Kind.CHECK, "storage", "wait until it is " + target + " on every member")
+                                        Act.Kind.CHECK, "storage", "wait until the storage version is " + target + " on every member")
                                 : Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)),
                 state,
                 Set.of("enabled", "target"));
@@ -132,7 +132,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                                                 Act.Kind.CHANGE,
                                                 "downgrade",
                                                 "enabled → off, cluster and storage stay at " + target)
-                                        : Act.quiet(Act.Kind.CHECK, "downgrade", "wait until the leader ends it")),
+                                        : Act.quiet(Act.Kind.CHECK, "downgrade", "wait until the leader ends the downgrade")),
                         state,
                         Set.of("enabled", "target"));
     }

@@ -19,7 +19,7 @@ final class DowngradeProgress {
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
             if (status.downgrade().filter(d -> isEnabled(d, target)).isEmpty() && !is(status.version(), target)) {
-                found.add(new ClusterProblem(a.host(), "has not seen the downgrade yet", ""));
+                found.add(new ClusterProblem(a.host(), "does not report the downgrade as enabled yet", ""));
             }
             if (reportsStorageVersion(status.version()) && !is(status.storage().orElse(""), target)) {
                 found.add(new ClusterProblem(

@@ -140,7 +140,7 @@ final class DowngradeSwitch {
             rpc.downgrade(DowngradeAction.VALIDATE, target.toString(), REQUEST_TIMEOUT);
         } catch (Failure e) {
             throw e.is(EtcdError.INVALID_DOWNGRADE_TARGET)
-                    ? e.help("perhaps a downgrade was cancelled while some members ran "
+                    ? e.help("a downgrade may have been cancelled while some members ran "
                             + target
                             + ": first roll them back with "
                             + target.next().rollbackPlaybook())
@@ -245,7 +245,7 @@ final class DowngradeSwitch {
                                     && !DowngradeProgress.is(
                                             a.status().storage().orElse(""), minors.getFirst())))
                     .forEach(a -> found.add(new ClusterProblem(
-                            a.host(), "the cluster and storage versions are not back at " + minors.getFirst(), "")));
+                            a.host(), "the cluster and storage versions have not returned to " + minors.getFirst(), "")));
         }
         return found;
     }

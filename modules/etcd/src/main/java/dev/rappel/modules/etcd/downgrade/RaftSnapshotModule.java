@@ -144,7 +144,7 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
                 List.of(Act.quiet(
                         Act.Kind.CHANGE,
                         "raft snapshots",
-                        "force one on every member: the log of "
+                        "force a snapshot on every member: the log of "
                                 + hosts
                                 + " has entries written by 3.5, which crash 3.7.0 to 3.7.3")),
                 new State(state.cluster, List.of()),

@@ -377,7 +377,7 @@ record GuardedMember(
         if (now.id() != before.id()
                 || now.cluster() != before.cluster()
                 || (!now.learner() && now.revision() < before.revision())) {
-            throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " did not come back with its data")
+            throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " restarted without its previous data")
                     .why("it was " + describe(before) + ", and is now " + describe(now))
                     .help("check its data directory and its configuration");
         }

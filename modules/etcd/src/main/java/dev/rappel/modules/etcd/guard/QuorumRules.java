@@ -79,7 +79,7 @@ final class QuorumRules {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.LEADER,
                     host + " is the leader",
-                    "leadership keeps returning to this member; wait until elections stop, then run again",
+                    "this member is repeatedly re-elected leader; wait until elections stop, then run again",
                     seen,
                     Optional.of(LeadershipTransfer.act(Optional.empty())));
         }
@@ -130,7 +130,7 @@ final class QuorumRules {
                             + ", and the quorum may depend on this member: "
                             + (peers.size() == 2
                                     ? "the cluster has two members"
-                                    : "this playbook leaves another one stopped"),
+                                    : "this playbook leaves another member stopped"),
                     help,
                     seen);
         }
@@ -145,7 +145,7 @@ final class QuorumRules {
                 seen,
                 true,
                 List.of(cannotQuery
-                        + ": it only checks that the other members are running, and transfers no leadership; "
+                        + ": it only checks that the other members are running, and does not transfer leadership; "
                         + remedy));
     }
 
@@ -157,7 +157,7 @@ final class QuorumRules {
             case NO_PERMISSION -> "set `become: true`, or etcd_endpoint";
             case UNIT_NOT_FOUND, PROCESS_NOT_FOUND -> "set etcd_unit or etcd_endpoint";
             case TIMEOUT, NO_LEADER, NOT_RUNNING, HOST_UNREACHABLE, LEARNER ->
-                "check the cluster with the playbook etcd-health";
+                "check the cluster with the etcd-health playbook";
             case CONNECTION_REFUSED, UNKNOWN ->
                 "set etcd_endpoint; with TLS, also set etcd_client_cacert, etcd_client_cert and etcd_client_key";
         };

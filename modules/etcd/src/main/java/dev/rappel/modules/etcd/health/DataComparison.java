@@ -219,7 +219,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                                 + revision,
                         majority
                                 ? ClusterHealthCheck.replaceHelp(cluster, "ID")
-                                : "find out which member is right, and replace the others"));
+                                : "determine which member has the correct data, and replace the members that differ"));
             }
         }
         return found;

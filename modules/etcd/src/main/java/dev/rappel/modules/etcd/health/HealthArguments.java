@@ -16,7 +16,7 @@ public record HealthArguments(
         @ExampleValue("60s")
         Duration timeout,
 
-        @Doc("Require only a healthy quorum and ignore members that do not answer; for playbooks that bring them back.")
+        @Doc("Require only a healthy quorum and ignore unresponsive members. Intended for playbooks that recover such members.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean quorum,

@@ -21,12 +21,12 @@ public final class HealthSpecs {
                     new DeclaredOutput(
                             "etcd.answers",
                             ValueType.Simple.BOOL,
-                            "Whether the member answers. If not, the only other fact is `etcd.is_leader`, which is"
+                            "Whether the member responds. If not, the only other fact is `etcd.is_leader`, which is"
                                     + " false."),
                     new DeclaredOutput("etcd.member_id", ValueType.Simple.TEXT, "The member id, in hexadecimal."),
                     new DeclaredOutput("etcd.cluster_id", ValueType.Simple.TEXT, "The cluster id, in hexadecimal."),
                     new DeclaredOutput(
-                            "etcd.is_leader", ValueType.Simple.BOOL, "Whether the host's member leads its cluster."),
+                            "etcd.is_leader", ValueType.Simple.BOOL, "Whether the host's member is the leader."),
                     new DeclaredOutput("etcd.is_learner", ValueType.Simple.BOOL, "Whether the member is a learner."),
                     new DeclaredOutput("etcd.version", ValueType.Simple.VERSION, "The server version."),
                     new DeclaredOutput(
@@ -44,7 +44,7 @@ public final class HealthSpecs {
     public static final ModuleSpec<HealthArguments> HEALTH = ModuleSpec.of(
                     "etcd.health", HealthArguments.class, """
                     Checks that the cluster is healthy: every member, including learners, is on exactly \
-                    one host of the play and answers a read (linearizable for voters); all agree on the \
+                    one host of the play and serves a read (linearizable for voters); all agree on the \
                     leader and the member list; none lags far behind; and no alarm is active. All \
                     problems are reported at once, each with the member and a remedy.\
                     """, """
@@ -63,7 +63,7 @@ public final class HealthSpecs {
                     new DeclaredOutput("oldest", ValueType.Simple.VERSION, "The lowest version that a member runs."),
                     new DeclaredOutput("newest", ValueType.Simple.VERSION, "The highest version that a member runs."),
                     new DeclaredOutput(
-                            "minor", ValueType.Simple.TEXT, "The minor of the highest version, such as `3.6`."),
+                            "minor", ValueType.Simple.TEXT, "The highest minor version that a member runs, such as `3.6`."),
                     new DeclaredOutput("downgrade", ValueType.Simple.BOOL, "Whether a cluster downgrade is enabled."),
                     new DeclaredOutput(
                             "alarms",

@@ -43,7 +43,7 @@ final class MemberVersionCheck {
             }
             if (status.downgrade().filter(MemberStatus.Downgrade::enabled).isPresent()) {
                 found.add(new ClusterProblem(
-                        a.host(), "a downgrade is still enabled", "finish or cancel it: etcd.downgrade"));
+                        a.host(), "a downgrade is still enabled", "finish or cancel the downgrade with etcd.downgrade"));
             }
         }
         return found;
@@ -60,6 +60,6 @@ final class MemberVersionCheck {
                 : List.of(new ClusterProblem(
                         "the cluster",
                         "its members are " + now + ", but were " + before,
-                        "find out who added or removed one"));
+                        "check why a member was added or removed"));
     }
 }

@@ -114,7 +114,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                         new Value.Text(state.keys
                                 + " keys, down from "
                                 + before
-                                + ": the others were deleted or have expired; no write was lost"),
+                                + ": the missing keys were deleted or have expired; no write was lost"),
                         0))
                 : Optional.empty();
     }

@@ -34,7 +34,7 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
                     "etcd.leader", LeaderStepDownArguments.class, """
                     Ensures that this host's member is not the leader. If it is, \
                     leadership is transferred to the most up-to-date voter, preferring \
-                    one that already runs the wanted version. A cluster's only voter is \
+                    one that already runs the target version. A cluster's only voter is \
                     left alone.\
                     """, """
                     - name: Transfer leadership

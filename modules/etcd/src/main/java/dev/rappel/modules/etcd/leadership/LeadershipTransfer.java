@@ -90,7 +90,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
             }
         }
         throw Failure.of(Failure.Kind.FAILED, "leadership keeps returning to " + host.name())
-                .why("it was transferred " + MAX_ATTEMPTS + " times, and came back each time")
+                .why("leadership was transferred " + MAX_ATTEMPTS + " times, but the member was re-elected each time")
                 .help(STATUS_HELP);
     }
 
@@ -103,7 +103,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
      */
     static boolean tryTransfer(HostAccess host, EtcdClient rpc, long successor, long term)
             throws Failure, InterruptedException {
-        Failure failure = Failure.of(Failure.Kind.FAILED, "leadership did not leave " + host.name())
+        Failure failure = Failure.of(Failure.Kind.FAILED, "could not transfer leadership from " + host.name())
                 .why("still the leader after " + TRANSFER_TIMEOUT.toSeconds() + " s")
                 .help(STATUS_HELP);
         Duration timeout = TRANSFER_TIMEOUT;

@@ -245,7 +245,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                         source.read(path, MAX_BINARY_SIZE)
                                 .orElseThrow(
                                         () -> Failure.of(Failure.Kind.FAILED, path + " no longer exists on " + from)
-                                                .help("restore it there, then run the playbook again")));
+                                                .help("restore the file on that host, then run the playbook again")));
                 FileContent content = new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
                 host.upload(new Upload(
                         content,
@@ -264,7 +264,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
 
     @Override
     public Undo undo(State before, ModuleCall<JoinArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible("the member is not promoted until it serves, and a rerun resumes the join");
+        return new Undo.Impossible("the member is not promoted until it is serving; run the playbook again to resume the join");
     }
 
     @Override

@@ -179,7 +179,7 @@ record JoinPlanner(
                 throw refused(
                         "member %s is not serving on any host of this play, and no member can join while one is down"
                                 .formatted(MembersToRemove.names(List.of(other))),
-                        "start it, or add its host to the play; if it is permanently lost: -e etcd_remove="
+                        "start it, or add its host to the play; if it is permanently lost, pass -e etcd_remove="
                                 + MembersToRemove.name(other));
             } else if (!itself && other.name().equals(name)) {
                 throw refused(
@@ -203,7 +203,7 @@ record JoinPlanner(
         } else if (order.indexOf(learnerHost) > order.indexOf(host.name())) {
             throw refused(
                     learnerHost + " has not finished joining",
-                    "finish that first: -l 'all:!%s'".formatted(host.name()));
+                    "finish that join first: -l 'all:!%s'".formatted(host.name()));
         }
     }
 
@@ -215,8 +215,7 @@ record JoinPlanner(
             throw refused(
                     "%s runs %s, but its binary on disk is already %s"
                             .formatted(template.host(), template.status().version(), installed),
-                    "restore the running version's binary and configuration on that host: the new member is copied"
-                            + " from it");
+                    "restore the running version's binary and configuration on that host: it is the template for the new member");
         }
         if (PendingDowngradeProbe.pending(host, MemberAccessByHost.of(call, JoinArguments::access), cluster)
                 == DowngradeStatus.ON) {
@@ -234,7 +233,7 @@ record JoinPlanner(
         if (problem.isPresent()) {
             throw refused(
                     "the new member would not start: " + problem.get(),
-                    "correct the configuration on %s, from which it is copied".formatted(source.name()));
+                    "correct the configuration on %s, which is the template for the new member".formatted(source.name()));
         }
     }
 
@@ -304,7 +303,7 @@ record JoinPlanner(
         return defaultData.map(directory -> Act.quiet(
                 Act.Kind.REMOVE,
                 "default member",
-                "empty and alone on localhost: stopped; its data is kept in " + directory + "/member.removed-DATE",
+                "stop the empty single-member etcd on localhost; its data is kept in " + directory + "/member.removed-DATE",
                 ScriptFactory.step(ScriptFactory.text(JoinPlanner.class, "aside.sh"), newHost.unit(), directory, "")));
     }
 

@@ -30,7 +30,7 @@ sealed interface JoinStep extends Effect {
             return Act.quiet(
                             Act.Kind.CHANGE,
                             "downgrade",
-                            "enabled → off: two voters cannot finish it, and no member can join while it is enabled")
+                            "enabled → off: the downgrade cannot finish with two voters, and no member can join while it is enabled")
                     .having(List.of(new CancelDowngrade()));
         }
     }

@@ -60,8 +60,7 @@ final class JoinVersions {
         boolean enabled = isDowngradeEnabled(cluster);
         if (enabled && voters != 2) {
             throw Failure.of(Failure.Kind.REFUSED, "a downgrade is enabled, and no member can join until it has ended")
-                    .help("leave the new host out with -l, and finish the downgrade with the playbook that began it;"
-                            + " a lost member can be removed before that");
+                    .help("exclude the new host with -l, and finish the downgrade with the playbook that started it; a lost member can be removed first");
         }
         return enabled;
     }

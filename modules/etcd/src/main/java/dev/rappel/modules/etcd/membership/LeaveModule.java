@@ -66,7 +66,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
             ModuleSpec.of("etcd.leave", RemovalArguments.class, """
                 Removes the named member: transfers leadership, stops it and removes it from the member \
                 list, then disables its unit and renames its data. A guard checks just beforehand that the \
-                cluster can spare the member. Other hosts are not changed.\
+                cluster retains its quorum. Other hosts are not changed.\
                 """, """
                 - name: Remove the member of the old host
                   etcd.leave:
@@ -116,7 +116,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
         if (leaving.on(host.name()).isPresent() && member.isPod()) {
-            throw Failure.of(Failure.Kind.REFUSED, "the member is managed by kubeadm, which must remove it")
+            throw Failure.of(Failure.Kind.REFUSED, "the member is managed by kubeadm and must be removed with kubeadm")
                     .help("run kubeadm reset on " + host.name());
         }
         Optional<MemberConfig> config = member.installed()
@@ -288,7 +288,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         try {
             new MembershipChange(host, connections).remove(member);
         } catch (Failure refused) {
-            StepRunner.run(host, unit + " was not started again", List.of(systemctl("start", unit)));
+            StepRunner.run(host, unit + " was not restarted", List.of(systemctl("start", unit)));
             throw refused;
         }
     }

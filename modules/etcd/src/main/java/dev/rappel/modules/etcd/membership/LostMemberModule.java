@@ -23,8 +23,8 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
     public static final ModuleSpec<RemovalArguments> SPEC =
             ModuleSpec.of("etcd.lost_member", RemovalArguments.class, """
                 Removes the named member from the member list if it is not serving, for example because its \
-                host is gone. A serving member is kept: `etcd.leave` removes it once the cluster can spare \
-                it. A voter that its peers still hear is not lost, even if its host is unreachable. If no \
+                host is gone. A serving member is kept: `etcd.leave` removes it once the quorum does not need \
+                it. A voter still connected to its peers is not considered lost, even if its host is unreachable. If no \
                 member is named, all members must be serving.\
                 """, """
                 - name: Remove the member of the lost host
@@ -82,14 +82,14 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                 new Change.Blocked<>(
                         "member %s is not serving on any host of this play"
                                 .formatted(MembersToRemove.names(List.of(member))),
-                        "start it, or add its host to the play; if it is permanently lost: -e etcd_remove="
+                        "start it, or add its host to the play; if it is permanently lost, pass -e etcd_remove="
                                 + MembersToRemove.name(member));
             case LostMemberSearch.Named(var lost, int others, int well, int needed)
             when well < needed ->
                 new Change.Blocked<>(
-                        "%d of the other %d voters serve, and %d are needed to remove %s"
+                        "%d of the other %d voters are serving, but %d are needed to remove %s"
                                 .formatted(well, others, needed, MembersToRemove.names(lost)),
-                        "start the others first; if they are permanently lost, restore the cluster from a snapshot:"
+                        "start the other voters first; if they are permanently lost, restore the cluster from a snapshot:"
                                 + " etcd-restore.yml");
             case LostMemberSearch.Named(var lost, int others, int well, int _) ->
                 new Change.Some<>(

@@ -149,7 +149,7 @@ final class NewMemberSetup {
                                     Failure.Kind.REFUSED,
                                     "the member on "
                                             + source.name()
-                                            + " is managed by kubeadm, which must add new members")
+                                            + " is managed by kubeadm, so new members must be added with kubeadm")
                             .help("run kubeadm join --control-plane on " + host.name());
                 case UNIT, ENVIRONMENT, CONFIG ->
                     addText(found.path(), changed == null ? found.text() : changed, changed != null);
@@ -318,7 +318,7 @@ final class NewMemberSetup {
         if (!missing.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, host.name() + " has no certificates")
                     .why("missing " + String.join(", ", missing))
-                    .help("issue them for "
+                    .help("issue certificates for "
                             + String.join(
                                     ", ",
                                     new LinkedHashSet<>(mapping.addresses().values()))

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param authorities the CAs with which the member verifies its peers; empty if it does not verify them
  */
 record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader key, Optional<PemReader> authorities) {
-    private static final String RENEW = "have a CA that the members trust issue a new certificate for ";
+    private static final String RENEW = "use a CA that the members trust to issue a new certificate for ";
 
     /**
      * Checks that the certificate is valid for incoming peer connections.

@@ -20,7 +20,7 @@ public record RemovalArguments(
         Optional<String> member,
 
         @Doc("How long to wait for the peers of a dead member to drop their connections to it. A member that is"
-                + " still connected after that is not lost.")
+                + " still connected after this timeout is not considered lost.")
         @DefaultFromVariable("etcd_lost_timeout")
         @DefaultValue("15s")
         @ExampleValue("1m")

@@ -60,7 +60,7 @@ final class UnreachableHostsCheck {
                             Failure.Kind.REFUSED,
                             "%s cannot be reached and cannot join, so the cluster would have fewer voters than intended"
                                     .formatted(String.join(", ", unexplained)))
-                    .help("restore SSH access, or leave it out on purpose: -l 'all:!%s'"
+                    .help("restore SSH access, or exclude the host explicitly: -l 'all:!%s'"
                             .formatted(String.join(":!", unexplained)));
         }
     }

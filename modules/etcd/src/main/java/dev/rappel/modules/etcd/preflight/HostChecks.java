@@ -127,7 +127,7 @@ final class HostChecks {
             found.add(new ClusterProblem(
                     seen.host(),
                     other + " runs the same binary, and would use the new version at its next start",
-                    "give it a separate binary; or, if you change its version right after this, set"
+                    "install a separate binary for that service; or, if you will change its version immediately afterwards, set"
                             + " etcd_allow_shared: true"));
         }
     }

@@ -19,7 +19,7 @@ public record NextVersionArguments(
         @ExampleValue("releases")
         Path archives,
 
-        @Doc("Whether patch releases with known faults are accepted; for experiments.")
+        @Doc("Whether to accept patch releases with known bugs. For testing only.")
         @DefaultFromVariable("etcd_any_patch")
         @DefaultValue("false")
         @ExampleValue("true")

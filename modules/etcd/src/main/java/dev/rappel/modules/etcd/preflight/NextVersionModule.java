@@ -73,7 +73,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
 
     public static final ModuleSpec<NextVersionArguments> SPEC = ModuleSpec.of(
                     "etcd.next_version", NextVersionArguments.class, """
-                    Determines the next step towards a version that may be several minors away, since \
+                    Determines the next step towards a version that may be several minor versions away, since \
                     etcd changes one minor version at a time. A directory holds a release for each step; \
                     a release that is missing, or that a later step would refuse, blocks the first step.\
                     """, """
@@ -97,8 +97,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
                     new DeclaredOutput(
                             "needed",
                             ValueType.Simple.BOOL,
-                            "Whether the step has anything to do: it is a rollback, or some member runs another"
-                                    + " version."));
+                            "Whether the step is needed: true for a rollback, or if any member runs a different version."));
 
     private final MemberDiscovery discovery;
 
@@ -226,7 +225,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
                 ? "abandon the downgrade and restore the previous binaries"
                 : "with "
                         + archive.file().getFileName()
-                        + (state.from().equals(to) ? ", if a member runs another patch" : "");
+                        + (state.from().equals(to) ? ", if a member runs a different patch release" : "");
         Act step = Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
                 .having(List.of(new Arrived(to, state.rollback() ? Set.of() : Set.of(archive.version()))));
         return new Change.Some<>(

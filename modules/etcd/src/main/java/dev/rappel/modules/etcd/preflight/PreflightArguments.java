@@ -53,7 +53,7 @@ public record PreflightArguments(
         @ExampleValue("1.2")
         double freeSpace,
 
-        @Doc("Whether patch releases with known faults are accepted; for experiments.")
+        @Doc("Whether to accept patch releases with known bugs. For testing only.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean anyPatch,

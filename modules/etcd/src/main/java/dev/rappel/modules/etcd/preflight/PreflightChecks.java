@@ -34,7 +34,7 @@ final class PreflightChecks {
 
     static final ClusterProblem AUTHENTICATION_ACROSS_34 = new ClusterProblem(
             "the cluster",
-            "authentication is on, and etcd 3.4 and 3.5 store passwords differently, so users would lose their"
+            "authentication is enabled, and etcd 3.4 and 3.5 store passwords differently, so users would lose their"
                     + " passwords",
             "run etcdctl auth disable and delete the users first; recreate them afterwards");
 
@@ -151,7 +151,7 @@ final class PreflightChecks {
                     .forEach(reported::add);
             if (!crossesOldest()) {
                 found.add(new ClusterProblem(
-                        "the cluster", "authentication is on, and no user was given", AuthStatus.CREDENTIALS_HELP));
+                        "the cluster", "authentication is enabled, but no user was specified", AuthStatus.CREDENTIALS_HELP));
             }
         }
         ClusterHealthCheck.findings(context.cluster()).stream()
@@ -185,7 +185,7 @@ final class PreflightChecks {
                 && !context.cluster().answered().isEmpty()) {
             found.add(new ClusterProblem(
                     "the cluster",
-                    "cannot determine whether authentication is on; between 3.4 and 3.5 it must be off",
+                    "cannot determine whether authentication is enabled; it must be disabled to change between 3.4 and 3.5",
                     "see etcdctl auth status"));
         }
     }
@@ -227,7 +227,7 @@ final class PreflightChecks {
                 ? new ClusterProblem(
                         "the cluster",
                         "a learner was added and never started: " + id,
-                        "start it, or etcdctl member remove " + id)
+                        "start the learner, or run etcdctl member remove " + id)
                 : new ClusterProblem(
                         context.cluster().name(member.id()),
                         "it is a learner",
@@ -249,8 +249,8 @@ final class PreflightChecks {
         if (cluster.voters().size() == 2 && restartsVoter) {
             found.add(new ClusterProblem(
                     "the cluster",
-                    "it has two voters and needs both, so neither can be restarted",
-                    "add a new host to the group etcd and run etcd-replace-member.yml, then run this playbook again"));
+                    "the quorum requires both of its two voters, so neither can be restarted",
+                    "add a new host to the inventory group etcd and run etcd-replace-member.yml, then run this playbook again"));
         }
     }
 
@@ -258,7 +258,7 @@ final class PreflightChecks {
         if (context.cluster().voters().size() == 2) {
             found.add(new ClusterProblem(
                     "the cluster",
-                    "it has two voters and needs both: restarting either one interrupts clients",
+                    "the quorum requires both of its two voters, so restarting either one interrupts clients",
                     "add a third member first, or remove one"));
         }
         if (!args.allowLearners()) {
@@ -276,7 +276,7 @@ final class PreflightChecks {
                             .isEmpty())
                     .ifPresent(d -> found.add(new ClusterProblem(
                             "the cluster",
-                            "a downgrade to " + d.target() + " is in progress, not one to " + step.to(),
+                            "a downgrade to " + d.target() + " is in progress, but this playbook's target is " + step.to(),
                             "finish it with the playbook that started it, or roll it back: "
                                     + MinorVersion.parse(d.target())
                                             .map(MinorVersion::next)
@@ -320,7 +320,7 @@ final class PreflightChecks {
                         seen.host(),
                         String.format(
                                 Locale.ROOT,
-                                "its clock is about %.0f s %s the others",
+                                "its clock is about %.0f s %s the other hosts",
                                 Math.abs(off),
                                 off > 0 ? "ahead of" : "behind"),
                         "synchronize the clocks of all hosts with one time source"));

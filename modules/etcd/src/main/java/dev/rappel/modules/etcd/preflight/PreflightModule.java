@@ -47,7 +47,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
     public static final ModuleSpec<PreflightArguments> SPEC = ModuleSpec.of(
                     "etcd.preflight", PreflightArguments.class, """
                     Checks that nothing blocks a version change. The checks run on all hosts in parallel \
-                    and cover: one minor version at a time, patches with known faults, authentication, \
+                    and cover: one minor version at a time, patches with known bugs, authentication, \
                     learners, a downgrade in progress, alarms, members that are down, agreement between \
                     the member list and the inventory, free space, the release's architecture, clocks, \
                     units, and options that the target version lacks. All problems are reported at once, \
@@ -67,7 +67,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                             new ValueType.Items(ValueType.Simple.TEXT),
                             "The rewrites that will be applied to the members' configuration."),
                     new DeclaredOutput(
-                            "left", ValueType.Simple.WHOLE, "How many members do not run that version yet."));
+                            "left", ValueType.Simple.WHOLE, "How many members do not run the target version yet."));
 
     private final MemberDiscovery discovery;
     private final LocalReleaseCache releases;
@@ -118,8 +118,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                     "way back",
                     "no safe rollback for "
                             + String.join(", ", oneWay)
-                            + ", which run a 3.4 before 3.4.32: a member that fails keeps"
-                            + " the new version"));
+                            + ", which run a release older than 3.4.32; a member that fails remains on the new version"));
         }
         // Warnings appear once, in the plan, and block nothing.
         return warnings.isEmpty() || call.done().isPresent()

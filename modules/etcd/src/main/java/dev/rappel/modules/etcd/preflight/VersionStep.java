@@ -34,7 +34,7 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
             found.add(new ClusterProblem(
                     "the cluster",
                     "its members run several minor versions: " + describe(runs),
-                    "bring all of them to one minor first"));
+                    "move all members to the same minor version first"));
         } else if (wanted.isPresent() && !others.isEmpty() && !others.contains(wanted.get())) {
             found.add(new ClusterProblem(
                     "the cluster",
@@ -97,7 +97,7 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
                 found.add(new ClusterProblem(
                         host,
                         "it runs " + version + ", which cannot be changed to " + to,
-                        "bring it to " + from + "." + minimums.members() + " or newer first"));
+                        "upgrade the member to " + from + "." + minimums.members() + " or newer first"));
             }
         });
     }

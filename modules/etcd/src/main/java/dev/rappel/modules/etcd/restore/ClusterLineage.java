@@ -95,7 +95,7 @@ record ClusterLineage(List<MemberToRestore> members) {
                                     .map(cluster -> String.join(", ", cluster.getValue()) + " to " + cluster.getKey())
                                     .collect(Collectors.joining("; ")),
                     "restore one cluster at a time, and select its hosts with -l; to reuse a host of"
-                            + " another cluster, stop its etcd and move its data away first"));
+                            + " another cluster, stop its etcd and move its data aside first"));
         }
         if (originOf(snapshot) != Origin.FOREIGN || accepted.equals(snapshot.cluster())) {
             return Optional.empty();

@@ -227,21 +227,20 @@ record ExcludedMemberProbe(
             case SERVES ->
                 Optional.of(new ClusterProblem(
                         member.toString(),
-                        "the cluster serves there, and a restore without these members would leave two"
-                                + " clusters that take writes",
-                        "to repair one member of a cluster that serves, use etcd-replace-member.yml; to"
+                        "the cluster is still serving, and a restore without these members would leave two clusters accepting writes",
+                        "to repair one member of a running cluster, use etcd-replace-member.yml; to"
                                 + " restore the cluster, include the hosts of all its running members"));
             case UNKNOWN ->
                 Optional.of(new ClusterProblem(
                         member.toString(),
-                        "the cluster may still serve: this member runs, is not part of the restore, and cannot be"
+                        "the cluster may still be serving: this member is running, is not part of the restore, and cannot be"
                                 + " queried: "
                                 + detail,
                         "include its host in the restore, or stop etcd there"));
             case NOT_PROBED ->
                 Optional.of(new ClusterProblem(
                         member.toString(),
-                        "the cluster may still serve: this member is not part of the restore, and could not be probed: "
+                        "the cluster may still be serving: this member is not part of the restore, and could not be probed: "
                                 + detail,
                         "allow TCP forwarding in the sshd of %s, or add the member's host to the inventory and make it reachable over SSH"
                                 .formatted(member.via().host())));

@@ -227,9 +227,8 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         }
         if (RestoreTool.find(member).isEmpty()) {
             return problem(
-                    "it has no etcdutl %s to restore the snapshot with".formatted(minor().orElseThrow()),
-                    "copy etcdutl from the release archive of its etcd into the directory of etcd; before 3.5,"
-                            + " etcdctl");
+                    "etcdutl %s is required to restore the snapshot, but is not installed".formatted(minor().orElseThrow()),
+                    "copy etcdutl (etcdctl before 3.5) from the matching release archive into the directory of the etcd binary");
         }
         if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {
             return problem("its configuration has no absolute data directory", "set data-dir to an absolute path");
@@ -256,8 +255,8 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                 .or(() -> snapshot.backend().storage().filter(format -> isTooNew(format, here)));
         if (other.isPresent()) {
             return problem(
-                    "it has etcd %s, but the snapshot is from %s".formatted(here, other.get()),
-                    "install etcd %s there, and change the version once the cluster is back".formatted(other.get()));
+                    "etcd %s is installed, but the snapshot is from %s".formatted(here, other.get()),
+                    "install etcd %s on the host, and change the version after the restore".formatted(other.get()));
         }
         long free = Long.parseLong(state.getOrDefault("free", "0")) * KIB;
         return !hasDataOf(token) && free < bytes * COPIES

@@ -145,7 +145,7 @@ record QuorumProbe(String host, Finding finding, String detail) {
 
     /** Explains why inconclusive probes block a restore. */
     static String explain(List<QuorumProbe> inconclusive) {
-        return "the cluster may still serve: cannot check the quorum through %s: %s"
+        return "the cluster may still be serving: cannot check the quorum through %s: %s"
                 .formatted(
                         inconclusive.stream().map(QuorumProbe::host).collect(Collectors.joining(", ")),
                         inconclusive.getFirst().detail);

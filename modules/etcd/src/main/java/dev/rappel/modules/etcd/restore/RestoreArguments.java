@@ -38,7 +38,7 @@ public record RestoreArguments(
         @Doc("Restore even if the cluster is serving.") @DefaultValue("false") @ExampleValue("true")
         boolean whileServing,
 
-        @Doc("How long a member may take to stop, to restore its data, and to serve.")
+        @Doc("The timeout for a member to stop, to restore its data, and to become ready.")
         @DefaultFromVariable("etcd_start_deadline")
         @DefaultValue("10m")
         @ExampleValue("30m")

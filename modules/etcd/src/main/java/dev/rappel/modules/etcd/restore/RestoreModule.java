@@ -71,7 +71,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
             .results(new DeclaredOutput(
                     "kept",
                     ValueType.Simple.TEXT,
-                    "The directory that keeps the member's previous data; empty if it had none."));
+                    "The directory that contains the member's previous data; empty if it had none."));
 
     private final MemberDiscovery discovery;
     private final SnapshotReader snapshots;

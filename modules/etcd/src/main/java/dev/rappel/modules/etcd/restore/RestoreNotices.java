@@ -47,7 +47,7 @@ final class RestoreNotices {
         add(
                 "data loss",
                 snapshot.time()
-                        .map(time -> "every write since %s is lost: the snapshot ends there, at revision %d"
+                        .map(time -> "every write since %s is lost: the snapshot was taken then, at revision %d"
                                 .formatted(TIME.format(time), snapshot.revision()))
                         .orElseGet(() ->
                                 "warning: every write since revision %d is lost, and the snapshot's time is unknown: it may be much older than its file, which was modified at %s"
@@ -82,7 +82,7 @@ final class RestoreNotices {
         if (!snapshot.hasHash()) {
             add(
                     "db file",
-                    "warning: this is a copy of member/snap/db. It has no hash, so damaged values go unnoticed,"
+                    "warning: this is a copy of member/snap/db. It has no hash, so corrupt values cannot be detected,"
                             + " and it lacks writes that were only in the write-ahead log");
         }
         List<MemberAlarm> alarms = snapshot.backend().alarms();
@@ -90,7 +90,7 @@ final class RestoreNotices {
                 "alarms",
                 alarms.isEmpty()
                         ? "none in the snapshot"
-                        : "warning: the snapshot has the alarm %s, which is restored with it: the cluster rejects writes and fails the final health check until the cause is fixed and `etcdctl alarm disarm` is run"
+                        : "warning: the snapshot contains the alarm %s, which is also restored. The cluster rejects writes and fails the final health check until the cause is fixed and `etcdctl alarm disarm` is run"
                                 .formatted(join(
                                         alarms.stream().map(MemberAlarm::kind).distinct())));
     }
@@ -99,10 +99,9 @@ final class RestoreNotices {
         if (cluster.bumpRevision() == 0) {
             add(
                     "caches",
-                    "this etcd is too old to raise the revision, so it goes backwards: restart clients that keep a"
-                            + " cache, such as kube-apiserver and controllers, afterwards");
+                    "this etcd version is too old to bump the revision, so the revision decreases; after the restore, restart caching clients such as kube-apiserver and controllers");
         } else {
-            add("revisions", "continue above all earlier ones, at the Unix time in microseconds; watchers start over");
+            add("revisions", "bumped past all earlier revisions, to the Unix time in microseconds; watchers must resynchronize");
         }
     }
 
@@ -117,20 +116,17 @@ final class RestoreNotices {
                         members
                                 + ": "
                                 + switch (finding) {
-                                    case SERVES -> "serving, and nothing links it to this cluster";
+                                    case SERVES -> "serving, with no known relation to this cluster";
                                     case NO_QUORUM ->
-                                        "running without a quorum; stop and disable etcd there, or the old cluster may"
-                                                + " come back";
+                                        "running without a quorum; stop and disable etcd on that host, or the old cluster may regain its quorum";
                                     case STOPPED ->
-                                        "etcd is not running; disable it there, or the old cluster may come back";
+                                        "etcd is not running; disable it on that host, or the old cluster may regain its quorum";
                                     case REFUSED ->
-                                        "warning: refuses connections, but that may be a firewall; make sure that etcd"
-                                                + " is down there and stays down, or two clusters will take writes";
+                                        "warning: connection refused, possibly by a firewall; make sure that etcd stays stopped on that host, or two clusters will accept writes";
                                     case NOT_PROBED ->
                                         "warning: could not be probed; make sure that this is another cluster";
                                     case UNREACHABLE ->
-                                        "warning: could not be reached; make sure that etcd is down there and stays"
-                                                + " down, or two clusters will take writes";
+                                        "warning: could not be reached; make sure that etcd stays stopped on that host, or two clusters will accept writes";
                                     case UNKNOWN ->
                                         "warning: running, and could not be queried; make sure that this is another"
                                                 + " cluster";

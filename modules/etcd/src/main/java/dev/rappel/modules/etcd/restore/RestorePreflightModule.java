@@ -161,7 +161,7 @@ public final class RestorePreflightModule
         }
         if (cluster.serves() && !call.args().whileServing()) {
             return new Change.Blocked<>(
-                    "the cluster serves on %s: a restore would stop it, and lose all writes since the snapshot was taken"
+                    "the cluster is serving on %s: a restore would stop it, and lose all writes since the snapshot was taken"
                             .formatted(state.quorum.stream()
                                     .filter(QuorumProbe::serves)
                                     .map(QuorumProbe::host)

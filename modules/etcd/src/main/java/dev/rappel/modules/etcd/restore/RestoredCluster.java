@@ -75,13 +75,13 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
             if (member.token().filter(other -> other.isNewerThan(token)).isPresent()) {
                 found.add(new ClusterProblem(
                         member.host(),
-                        "it has the data of a later restore",
+                        "its data is from a later restore",
                         "resume that run instead; rappel status lists the runs"));
             } else if (started && !member.hasDataOf(token)) {
                 found.add(new ClusterProblem(
                         member.host(),
                         "the restored cluster has started, and this member has lost its copy of the data",
-                        "if the cluster serves, replace the member with etcd-replace-member.yml; otherwise run"
+                        "if the cluster is serving, replace the member with etcd-replace-member.yml; otherwise run"
                                 + " etcd-restore.yml again"));
             }
         }
@@ -140,7 +140,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
             if (members.size() > 1 && member.forcesNewCluster()) {
                 found.add(new ClusterProblem(
                         member.host(),
-                        "its configuration has force-new-cluster: it would leave the restored"
+                        "its configuration sets force-new-cluster, so it would leave the restored"
                                 + " cluster as soon as it starts",
                         "remove that option"));
             }
@@ -156,7 +156,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
             found.add(new ClusterProblem(
                     "the hosts",
                     "several members have the same name",
-                    "give each its own `name` in its configuration"));
+                    "set a unique `name` for each member in its configuration"));
         }
         return found;
     }

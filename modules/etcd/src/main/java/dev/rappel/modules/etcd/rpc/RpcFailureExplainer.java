@@ -140,7 +140,7 @@ final class RpcFailureExplainer {
         if (message.contains("unable to find valid certification path") || message.contains("PKIX path")) {
             return "the member's certificate is signed by an untrusted CA";
         } else if (message.contains("not an SSL/TLS record")) {
-            return "the member answers without TLS";
+            return "the member does not use TLS";
         } else if (message.startsWith(EXPIRED)) {
             return "the member's certificate has expired:" + message.substring(EXPIRED.length());
         } else if (message.contains("alert: certificate_expired")) {
@@ -148,7 +148,7 @@ final class RpcFailureExplainer {
         } else if (message.contains("alert: unknown_ca")) {
             return "the member does not trust the CA of the client's certificate";
         } else if (message.contains("handshake timed out")) {
-            return "the member accepts connections, but does not answer";
+            return "the member accepts connections, but does not respond";
         }
         return message;
     }
@@ -169,7 +169,7 @@ final class RpcFailureExplainer {
         } else if (message.startsWith(EXPIRED)) {
             return "renew the member's cert-file";
         } else if (message.contains("handshake timed out")) {
-            return "check its journal and the load on its host to see whether it hangs";
+            return "check the member's journal and the host's load; the process may be hung";
         }
         return "set etcd_client_cacert to the CA that signed the member's certificate";
     }

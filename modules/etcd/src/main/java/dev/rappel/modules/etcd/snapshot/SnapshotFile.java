@@ -31,7 +31,7 @@ public record SnapshotFile(Path file, long size, String sha256) {
         try {
             long size = Files.size(file);
             if (size % SECTOR != HASH || size < SECTOR) {
-                throw broken(file, "its size of " + size + " bytes does not fit a database followed by a hash");
+                throw broken(file, "its size of " + size + " bytes is not valid for a database followed by a hash");
             }
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             byte[] trailer = new byte[HASH];

@@ -77,7 +77,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                 boolean same = SnapshotFile.verified(file).sha256().equals(text(taken.get(), "sha256"));
                 return new State(
                         taken,
-                        same ? Optional.empty() : Optional.of("it has changed since it was taken"),
+                        same ? Optional.empty() : Optional.of("the file was modified after it was saved"),
                         Optional.empty());
             } catch (Failure e) {
                 return new State(taken, Optional.of(e.why()), Optional.empty());

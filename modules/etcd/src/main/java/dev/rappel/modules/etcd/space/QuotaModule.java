@@ -86,14 +86,13 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
     static String warning(DatabaseUsage usage) {
         String remedy;
         if (usage.isFragmented()) {
-            remedy = QuantityText.size(usage.unused()) + " of it is unused: etcd-defrag.yml frees that";
+            remedy = QuantityText.size(usage.unused()) + " of it is unused: run etcd-defrag.yml to reclaim the space";
         } else if (usage.uncompacted() > 0) {
-            remedy = "it holds the history of "
+            remedy = "it contains the history of "
                     + QuantityText.count(usage.uncompacted(), "revision")
-                    + ": etcd-defrag.yml with -e etcd_compact=true discards that, and auto-compaction-retention limits"
-                    + " it; if keys take the space, raise quota-backend-bytes";
+                    + ": compact it with etcd-defrag.yml -e etcd_compact=true, and limit it with auto-compaction-retention; if current keys use the space, raise quota-backend-bytes";
         } else {
-            remedy = "its history is compacted: delete keys or raise quota-backend-bytes";
+            remedy = "its history is already compacted: delete keys or raise quota-backend-bytes";
         }
         return usage.describe() + "; " + remedy;
     }

@@ -32,7 +32,7 @@ final class BottleneckText {
             } else if (metrics.commit() > FAST_COMMIT) {
                 disks.add(disk(member, "database", metrics.commit()));
             } else if (metrics.lateHeartbeats() > 0) {
-                busy.add("%s is busy: it sends %d heartbeats an hour late"
+                busy.add("%s is overloaded: %d late heartbeats per hour"
                         .formatted(member.host(), metrics.lateHeartbeats()));
             }
         }
@@ -40,7 +40,7 @@ final class BottleneckText {
         double answer = state.slowest(MemberMetrics::roundTrip);
         if (disks.isEmpty() && answer > SLOW_NETWORK && roundTrip < answer / 2) {
             busy.add(
-                    "members are busy: they answer after %s, packets take %s".formatted(text(answer), text(roundTrip)));
+                    "members are overloaded: they respond in %s, but the network round trip is %s".formatted(text(answer), text(roundTrip)));
         }
         List<String> lines = new ArrayList<>(disks);
         lines.addAll(busy);
@@ -48,9 +48,9 @@ final class BottleneckText {
             lines.add("the network is slow: a round trip takes " + text(roundTrip));
         }
         if (!disks.isEmpty()) {
-            lines.add("longer timers do not fix a slow disk");
+            lines.add("longer timeouts do not fix a slow disk");
         } else if (!busy.isEmpty()) {
-            lines.add("longer timers only hide a busy machine");
+            lines.add("longer timeouts only mask an overloaded host");
         }
         return lines.isEmpty() ? "network and disks are fast enough" : String.join("\n", lines);
     }

@@ -163,7 +163,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                 .mapToDouble(Double::parseDouble)
                 .max()
                 .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "cannot measure the round trip to any peer")
-                        .why("the peers answer neither pings nor connections to the peer port")
+                        .why("the peers do not respond to ping or accept connections on the peer port")
                         .help("try again once the members have run for a few minutes"));
     }
 

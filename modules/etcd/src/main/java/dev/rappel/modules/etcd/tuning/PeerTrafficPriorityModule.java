@@ -31,7 +31,7 @@ public final class PeerTrafficPriorityModule implements Module<PeerTrafficPriori
     public static final ModuleSpec<PeerTrafficPriorityArguments> SPEC =
             ModuleSpec.of("etcd.traffic", PeerTrafficPriorityArguments.class, """
                 Prioritizes peer traffic over client traffic, so that members stay connected while clients \
-                saturate the link. `tc` configures the interface that leads to the peers, for IPv4 and IPv6, \
+                saturate the link. `tc` configures the interface that routes to the peers, for IPv4 and IPv6, \
                 and the unit `etcd-traffic.service` reapplies this after a boot. Replaces the kernel's \
                 default qdisc; refuses an interface whose qdisc was set by another tool.\
                 """, """

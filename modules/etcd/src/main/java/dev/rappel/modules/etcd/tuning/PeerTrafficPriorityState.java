@@ -104,8 +104,8 @@ record PeerTrafficPriorityState(
         if (!below.isEmpty()) {
             String[] names = below.getFirst().split(" ", 2);
             return Optional.of(new Change.Blocked<>(
-                    "%s leads to the peers, but its packets queue on the underlying %s".formatted(names[0], names[1]),
-                    "prioritize traffic there manually, or leave `traffic` out of `tune`"));
+                    "peer traffic is routed through %s, but is queued on the underlying interface %s".formatted(names[0], names[1]),
+                    "prioritize traffic on that interface manually, or omit `traffic` from `tune`"));
         }
         return queues.stream()
                 .filter(queue -> !isOurs(queue) && !isKernels(queue))
@@ -117,7 +117,7 @@ record PeerTrafficPriorityState(
                                     + name
                                     + ": "
                                     + queue.substring(name.length() + 1).strip(),
-                            "leave `traffic` out of `tune`; or, if they are not needed: tc qdisc del dev "
+                            "omit `traffic` from `tune`; or, if those qdiscs are not needed, run tc qdisc del dev "
                                     + name
                                     + " root");
                 });

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** Arguments of {@code etcd.priority}. */
 public record PriorityArguments(
-        @Doc("Priorities by systemd's names: IOSchedulingClass, IOSchedulingPriority, IOWeight, CPUWeight, Nice,"
+        @Doc("The priorities, as systemd settings: IOSchedulingClass, IOSchedulingPriority, IOWeight, CPUWeight, Nice,"
                 + " OOMScoreAdjust. `{}` removes the overrides.")
         @DefaultFromVariable("etcd_priorities")
         @DefaultValue("{IOSchedulingClass: best-effort, IOSchedulingPriority: 0, IOWeight: 1000,"
@@ -19,7 +19,7 @@ public record PriorityArguments(
         @ExampleValue("{Nice: -5, OOMScoreAdjust: -500}")
         Map<String, String> settings,
 
-        @Doc("etcd's unit; `.service` may be left out.")
+        @Doc("The systemd unit of the member; the `.service` suffix is optional.")
         @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
         @DefaultValue("etcd")
         @ExampleValue("etcd")

@@ -58,7 +58,7 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
         if (!state.isUnit() || state.runsOther()) {
             return new Change.Blocked<>(
                     unit(call) + " does not run etcd itself",
-                    "set etcd_unit to the unit that does, or leave `disk` out of `tune`");
+                    "set etcd_unit to the unit that runs etcd, or omit `disk` from `tune`");
         }
         List<String> missing = state.missing(wanted);
         boolean differs = !state.installed().equals(call.args().dropIn());
@@ -69,7 +69,7 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
         description.add(
                 wanted.isEmpty()
                         ? "revert to the unit's own priorities"
-                        : missing.isEmpty() ? "priorities for its next start" : String.join(", ", missing));
+                        : missing.isEmpty() ? "priorities applied at the next start" : String.join(", ", missing));
         List<String> fixed = state.fixed(wanted);
         if (!fixed.isEmpty()) {
             description.add("deferred to its next start: "
