@@ -198,7 +198,8 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                 .help(
                         unfinished.isEmpty()
                                 ? ""
-                                : "these changes were started and may be incomplete:\n  " + String.join("\n  ", unfinished));
+                                : "these changes were started and may be incomplete:\n  "
+                                        + String.join("\n  ", unfinished));
     }
 
     /**

@@ -242,8 +242,7 @@ final class CelErrorText {
     }
 
     private Diagnostic field(String name, Optional<CelExpr> node, SourceSpan span) {
-        Diagnostic error =
-                Diagnostic.error(ExpressionErrorCode.UNKNOWN_FIELD, "unknown field `" + name + "`", span);
+        Diagnostic error = Diagnostic.error(ExpressionErrorCode.UNKNOWN_FIELD, "unknown field `" + name + "`", span);
         List<String> known = node.filter(n -> n.exprKind().getKind() == CelExpr.ExprKind.Kind.SELECT)
                 .flatMap(n -> typeOf(n.select().operand()))
                 .map(CelErrorText::fieldNames)

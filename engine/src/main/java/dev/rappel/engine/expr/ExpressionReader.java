@@ -191,7 +191,8 @@ final class ExpressionReader {
                             ExpressionErrorCode.UNKNOWN_FUNCTION,
                             "the argument of `has` must be a field selection",
                             layout.span(layout.call(range)))
-                    .help("write `has(object.field)`; for an optional variable, set a default in the play's `defaults` and test for that value");
+                    .help(
+                            "write `has(object.field)`; for an optional variable, set a default in the play's `defaults` and test for that value");
         }
         if (message.startsWith("For input string") || message.contains("out of range")) {
             return error(ExpressionErrorCode.SYNTAX, "this number is too large", span)

@@ -160,7 +160,8 @@ public final class InventoryReader {
                                 host.declared)
                         .note("in a pattern, the name refers to the host");
                 SourceSpan span = group.declared;
-                problems.add((span == null ? both : both.related(span, "the group")).help("rename the host or the group"));
+                problems.add(
+                        (span == null ? both : both.related(span, "the group")).help("rename the host or the group"));
             }
         }
     }

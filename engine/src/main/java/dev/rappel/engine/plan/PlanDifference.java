@@ -90,8 +90,8 @@ public final class PlanDifference {
                             .noneMatch(planned -> planned.identity().id().equals(current.id())
                                     || now.identities().stream().anyMatch(planned::isReplacedBy)))
                     .distinct()
-                    .forEach(current -> lines.add(
-                            "%s cluster %s is serving requests, but its ID is not recorded in the plan"
+                    .forEach(current ->
+                            lines.add("%s cluster %s is serving requests, but its ID is not recorded in the plan"
                                     .formatted(current.service(), current.id())));
         }
     }

@@ -173,8 +173,8 @@ public final class PlanJson {
             throw new IllegalArgumentException("the file is not a Rappel plan");
         }
         if (node.path("format").asInt() != FORMAT) {
-            throw new IllegalArgumentException(
-                    "the plan uses format " + node.path("format").asText() + ", but this version of rappel requires format " + FORMAT);
+            throw new IllegalArgumentException("the plan uses format "
+                    + node.path("format").asText() + ", but this version of rappel requires format " + FORMAT);
         }
         try {
             return new Plan(

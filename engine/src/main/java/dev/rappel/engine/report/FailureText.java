@@ -65,7 +65,9 @@ public final class FailureText {
         boolean sameHelp = failures.stream().map(Failure::help).distinct().count() == 1;
         addIndented(
                 "  help: ",
-                sameHelp || first.help().isEmpty() ? first.help() : first.help() + "; the same applies to the other hosts",
+                sameHelp || first.help().isEmpty()
+                        ? first.help()
+                        : first.help() + "; the same applies to the other hosts",
                 lines);
         return lines;
     }

@@ -106,7 +106,8 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
 
     /** Appends a hint that running the playbook again will continue with the rolled-back host. */
     static String withRerunAdvice(String help) {
-        return (help.isEmpty() ? "" : help + "; ") + "after fixing the cause, run the playbook again to continue with this host";
+        return (help.isEmpty() ? "" : help + "; ")
+                + "after fixing the cause, run the playbook again to continue with this host";
     }
 
     private static Failure.Kind kind(HostFailure first, boolean changed) {

@@ -46,8 +46,7 @@ final class HostOrderFactsRefresh {
             if (result.isPresent()) {
                 switch (result.get()) {
                     case HostResult.Failed(String host, Failure failure) ->
-                        throw Failure.of(
-                                        failure.kind(), host + ": cannot read the facts that determine the host order")
+                        throw Failure.of(failure.kind(), host + ": cannot read the facts that determine the host order")
                                 .why(failure.getMessage())
                                 .help(failure.help())
                                 .evidence(failure.evidence());

@@ -278,7 +278,8 @@ public final class PlanRunner {
                 if (task.asks()) {
                     throw Failure.of(Failure.Kind.REFUSED, "task `" + task.title() + "` prompts for input")
                             .why(why)
-                            .help("run the playbook in a terminal, or give the task at " + task.where() + " a duration");
+                            .help("run the playbook in a terminal, or give the task at " + task.where()
+                                    + " a duration");
                 }
             }
         }

@@ -155,7 +155,10 @@ final class Rollback {
 
     private void tell(StartedChange last, Failure why) {
         context.emit(new Event.Message(
-                context.now(), last.place(), "this rollback could not be recorded in the journal: " + why.getMessage(), 0));
+                context.now(),
+                last.place(),
+                "this rollback could not be recorded in the journal: " + why.getMessage(),
+                0));
     }
 
     private void reportProgress(StartedChange change, String what) {

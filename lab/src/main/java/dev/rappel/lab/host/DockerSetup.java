@@ -52,7 +52,8 @@ final class DockerSetup {
         if (!machine.root()) {
             throw Failure.of(Failure.Kind.REFUSED, "Docker is not responding")
                     .why(reason + "; only root may install or start it")
-                    .help("start Docker, or run this command once as root on Debian or Ubuntu to install and start docker.io");
+                    .help(
+                            "start Docker, or run this command once as root on Debian or Ubuntu to install and start docker.io");
         }
         boolean systemd = machine.init().equals("systemd");
         try (var _ = InterprocessLock.hold(lockFile)) {

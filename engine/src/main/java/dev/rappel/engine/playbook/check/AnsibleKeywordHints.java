@@ -99,7 +99,8 @@ public final class AnsibleKeywordHints {
             Map.entry("block", NO_BLOCKS),
             Map.entry(
                     "rescue",
-                    "remove this keyword: when a task fails, modules roll back what they" + " changed; " + FAILURE_STOPS),
+                    "remove this keyword: when a task fails, modules roll back what they" + " changed; "
+                            + FAILURE_STOPS),
             Map.entry("always", "put the follow-up tasks in a separate play; " + FAILURE_STOPS),
             Map.entry("ignore_errors", FAILURE_STOPS),
             Map.entry("ignore_unreachable", "set it on the play"),
@@ -124,17 +125,21 @@ public final class AnsibleKeywordHints {
             Map.entry("diff", NO_CHECK_MODE),
             Map.entry(
                     "async",
-                    "remove this keyword: tasks do not run in the background; give the" + " module a longer `deadline`"),
+                    "remove this keyword: tasks do not run in the background; give the"
+                            + " module a longer `deadline`"),
             Map.entry(
                     "poll",
-                    "remove this keyword: tasks do not run in the background; give the" + " module a longer `deadline`"),
+                    "remove this keyword: tasks do not run in the background; give the"
+                            + " module a longer `deadline`"),
             Map.entry("throttle", "write `strategy: {serial: N}` on the play"),
             Map.entry("serial", "write `strategy: {serial: N}` on the play"),
             Map.entry("timeout", "set `deadline` on the module"),
             Map.entry("connection", CONNECTION),
             Map.entry("remote_user", CONNECTION),
             Map.entry("port", CONNECTION),
-            Map.entry("delegate_facts", "remove this keyword: facts are always stored for the host they were gathered from"),
+            Map.entry(
+                    "delegate_facts",
+                    "remove this keyword: facts are always stored for the host they were gathered from"),
             Map.entry("become_method", ONLY_SUDO),
             Map.entry("become_flags", "remove this keyword: sudo's options cannot be changed"),
             Map.entry("become_exe", ONLY_SUDO),
@@ -207,7 +212,8 @@ public final class AnsibleKeywordHints {
             Map.entry("slurp", read("cat FILE")),
             Map.entry("fetch", read("cat FILE")),
             Map.entry("find", read("find DIRECTORY -name …")),
-            Map.entry("mount", "`copy` a unit such as /etc/systemd/system/srv-data.mount, then start it with `systemd`"),
+            Map.entry(
+                    "mount", "`copy` a unit such as /etc/systemd/system/srv-data.mount, then start it with `systemd`"),
             Map.entry("hostname", "use `command: {cmd: hostnamectl set-hostname NAME, unless: …}`"),
             Map.entry("timezone", "use `command: {cmd: timedatectl set-timezone ZONE, unless: …}`"),
             Map.entry("authorized_key", "use `lineinfile: {path: /home/NAME/.ssh/authorized_keys, line: …}`"),
@@ -250,7 +256,9 @@ public final class AnsibleKeywordHints {
             Map.entry(
                     "command.stdin_add_newline",
                     "remove this argument: `stdin` always gets a trailing newline if it lacks one"),
-            Map.entry("command.strip_empty_ends", "remove this argument: the trailing newline of the output is always removed"),
+            Map.entry(
+                    "command.strip_empty_ends",
+                    "remove this argument: the trailing newline of the output is always removed"),
             Map.entry("command.timeout", "write `deadline: 90s`"),
             Map.entry("command.warn", "remove this argument"),
             Map.entry("copy.backup", NO_BACKUP),
@@ -287,7 +295,9 @@ public final class AnsibleKeywordHints {
             Map.entry("package.exclude", HELD),
             Map.entry("package.fail_on_autoremove", "remove this argument: the plan shows what would be removed"),
             Map.entry("package.force", SIGNED),
-            Map.entry("package.only_upgrade", "remove this argument, or check first with `command: {cmd: …, read_only: true}`"),
+            Map.entry(
+                    "package.only_upgrade",
+                    "remove this argument, or check first with `command: {cmd: …, read_only: true}`"),
             Map.entry(
                     "package.policy_rc_d",
                     "remove this argument; if the service must not run yet, stop it with `systemd` after this task"),
@@ -295,7 +305,8 @@ public final class AnsibleKeywordHints {
                     "package.security",
                     "remove this argument to install all updates, or use `command: dnf -y upgrade" + " --security`"),
             Map.entry(
-                    "package.update_only", "remove this argument: with `name` set to `*`, only installed packages are updated"),
+                    "package.update_only",
+                    "remove this argument: with `name` set to `*`, only installed packages are updated"),
             Map.entry("package.upgrade", UPGRADE),
             Map.entry("package.use", "remove this argument: the host's package manager is detected automatically"),
             Map.entry(
@@ -303,7 +314,8 @@ public final class AnsibleKeywordHints {
                     "remove this argument: a reboot is detected by the kernel's boot ID, or in a container by the start time"
                             + " of PID 1"),
             Map.entry(
-                    "reboot.connect_timeout", "remove this argument: the connection is retried until `reboot_timeout` expires"),
+                    "reboot.connect_timeout",
+                    "remove this argument: the connection is retried until `reboot_timeout` expires"),
             Map.entry("reboot.reboot_command", "remove this argument: hosts are rebooted with `systemctl reboot`"),
             Map.entry("reboot.search_paths", "remove this argument: hosts are rebooted with `systemctl reboot`"),
             Map.entry("service.arguments", USE_UNIT_FILE),
@@ -365,7 +377,8 @@ public final class AnsibleKeywordHints {
                 .or(() -> Optional.ofNullable(COMMON_MISTAKES.get(module + "." + argument)));
     }
 
-    private static final String POLICY = "remove this argument: a new file gets the default SELinux context for its path";
+    private static final String POLICY =
+            "remove this argument: a new file gets the default SELinux context for its path";
     private static final String ATTRIBUTES = "use `command: {cmd: chattr …, unless: …}`";
 
     private static final Set<String> FILE_MODULES =

@@ -15,8 +15,7 @@ public final class UnknownDelegateDiagnostic {
         Diagnostic unknown =
                 Diagnostic.error(PlaybookErrorCode.UNKNOWN_DELEGATE, "the inventory has no host `" + name + "`", place);
         return name.equals("localhost") || name.equals("127.0.0.1")
-                ? unknown.help(
-                        "tasks run over SSH on inventory hosts; run local commands before or after" + " the run")
+                ? unknown.help("tasks run over SSH on inventory hosts; run local commands before or after" + " the run")
                 : DidYouMean.question(
                                 name, inventory.hosts().stream().map(Host::name).toList())
                         .map(unknown::help)

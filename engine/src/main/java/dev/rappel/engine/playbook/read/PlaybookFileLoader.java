@@ -75,7 +75,8 @@ final class PlaybookFileLoader {
         if (Files.exists(file)) {
             return Optional.of(file);
         }
-        Diagnostic missing = Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "file `" + file + "` does not exist", place);
+        Diagnostic missing =
+                Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "file `" + file + "` does not exist", place);
         if (!Path.of(path).isAbsolute()) {
             missing = missing.note("relative paths are resolved against the directory of the file that contains them");
         }

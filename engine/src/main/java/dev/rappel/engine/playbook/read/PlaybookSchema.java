@@ -49,7 +49,9 @@ public final class PlaybookSchema {
             Map.entry("allow_outage", new Keyword(FLAG, "Interrupt services without running their guard checks.")),
             Map.entry("tags", TAGS),
             Map.entry("secrets", new Keyword(TEXTS, "Variables to mask in all output.")),
-            Map.entry("if_stopped", new Keyword(TEXT, "Instructions shown to the operator if the run stops in this play.")),
+            Map.entry(
+                    "if_stopped",
+                    new Keyword(TEXT, "Instructions shown to the operator if the run stops in this play.")),
             Map.entry("tasks", new Keyword(List.of("array", "null"), "The tasks, in order.")));
 
     static final Map<String, Keyword> TASK = Map.ofEntries(

@@ -353,7 +353,8 @@ public record ConnectFailureExplainer(
             }
         }
         if (left > 0) {
-            why += "; skipped after reaching the host's limit on authentication attempts: " + left + (left == 1 ? " key" : " keys");
+            why += "; skipped after reaching the host's limit on authentication attempts: " + left
+                    + (left == 1 ? " key" : " keys");
         }
         List<String> expired = invalidCertificates(tried, keys);
         for (String note :

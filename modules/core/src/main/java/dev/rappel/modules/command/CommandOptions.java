@@ -55,8 +55,9 @@ public record CommandOptions(
         @DefaultValue("false")
         boolean readOnly,
 
-        @Doc("The unit that the command may stop or restart, or `host`. The command is then guarded like a restart."
-                + " If a command with `host` reboots the host, the task waits up to `deadline` for the reboot to complete.")
+        @Doc(
+                "The unit that the command may stop or restart, or `host`. The command is then guarded like a restart."
+                        + " If a command with `host` reboots the host, the task waits up to `deadline` for the reboot to complete.")
         @ExampleValue("etcd")
         Optional<String> disrupts) {
     private static final String WHOLE_HOST = "host";

@@ -140,8 +140,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                         Change.Lifted.BY_ACTS);
             case Need.MissingUnit(String unit) ->
                 new Change.Blocked<>(
-                        "`disrupts` names " + unit
-                                + ", but no host in the play has that unit, so no guard would apply",
+                        "`disrupts` names " + unit + ", but no host in the play has that unit, so no guard would apply",
                         "correct the name; if the command interrupts something that is not a unit, use `disrupts:"
                                 + " host`",
                         Change.Lifted.BY_ACTS);

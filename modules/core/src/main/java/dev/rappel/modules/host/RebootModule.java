@@ -120,7 +120,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                         "host",
                         manual.isEmpty()
                                 ? "reboot"
-                                : "reboot; these services are not enabled and will not start at boot: " + String.join(", ", manual),
+                                : "reboot; these services are not enabled and will not start at boot: "
+                                        + String.join(", ", manual),
                         Optional.empty(),
                         true,
                         List.of(ScriptFactory.step("systemctl reboot --message=\"$1\"", args.msg())))

@@ -140,7 +140,8 @@ final class RebootWatch {
                 .map(u -> u.getKey() + " is " + u.getValue())
                 .toList();
         Failure failure = Failure.of(
-                        Failure.Kind.FAILED, host.name() + " has rebooted, but some previously active units did not start")
+                        Failure.Kind.FAILED,
+                        host.name() + " has rebooted, but some previously active units did not start")
                 .why(String.join(", ", states))
                 .help("systemctl status " + String.join(" ", missing.sequencedKeySet()));
         try {

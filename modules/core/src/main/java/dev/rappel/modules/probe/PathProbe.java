@@ -78,14 +78,16 @@ final class PathProbe {
         if (stamp.equals("hidden")) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the task's user is not permitted to access " + args.path().orElseThrow())
+                            "the task's user is not permitted to access "
+                                    + args.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
         if (stamp.equals("closed")) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the task's user is not permitted to read " + args.path().orElseThrow())
+                            "the task's user is not permitted to read "
+                                    + args.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
@@ -104,7 +106,9 @@ final class PathProbe {
                 : "the file contains " + text.length() + (text.length() == 1 ? " character" : " characters");
         return new ProbeResult(
                 found == wanted,
-                stamp.equals("folder") ? size : size + (found ? " and matches the pattern" : " and does not match the pattern"),
+                stamp.equals("folder")
+                        ? size
+                        : size + (found ? " and matches the pattern" : " and does not match the pattern"),
                 stamp);
     }
 }

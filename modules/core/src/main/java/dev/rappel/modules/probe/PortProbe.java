@@ -70,7 +70,9 @@ final class PortProbe {
         }
         return new ProbeResult(
                 false,
-                banner.isEmpty() ? "the port accepts connections but sends no data" : "the server sent \"" + first + "\" " + end,
+                banner.isEmpty()
+                        ? "the port accepts connections but sends no data"
+                        : "the server sent \"" + first + "\" " + end,
                 "");
     }
 

@@ -25,7 +25,8 @@ public record WaitForArguments(
         @Doc("The absolute path of a file on the task's host.") @ExampleValue("/run/app/ready")
         Optional<String> path,
 
-        @Doc("`started` or `present`: the port accepts connections, or the file exists. `stopped` or `absent`: the port is closed, or the file does not exist.")
+        @Doc(
+                "`started` or `present`: the port accepts connections, or the file exists. `stopped` or `absent`: the port is closed, or the file does not exist.")
         @DefaultValue("started")
         State state,
 
@@ -67,7 +68,8 @@ public record WaitForArguments(
             throw new IllegalArgumentException("`connect_timeout` must be greater than 0");
         }
         if (port.isPresent() && searchRegex.isPresent() && !state.wanted()) {
-            throw new IllegalArgumentException("`search_regex` cannot match a closed port: remove either `search_regex` or `state`");
+            throw new IllegalArgumentException(
+                    "`search_regex` cannot match a closed port: remove either `search_regex` or `state`");
         }
         searchRegex.ifPresent(WaitForArguments::compile);
     }

@@ -150,7 +150,8 @@ final class UnitWatch {
                 || journal.stream().anyMatch(line -> TIMED_OUT.matcher(line).find())) {
             String given = properties.getOrDefault("TimeoutStartUSec", "");
             throw Failure.of(Failure.Kind.FAILED, unit + " did not start in time")
-                    .why("systemd stopped the unit because it exceeded TimeoutStartSec" + (given.isEmpty() ? "" : " of " + given))
+                    .why("systemd stopped the unit because it exceeded TimeoutStartSec"
+                            + (given.isEmpty() ? "" : " of " + given))
                     .help(
                             "check journalctl -u %s for the cause; if the service starts slowly, increase TimeoutStartSec in the unit or with `drop_ins`"
                                     .formatted(unit))

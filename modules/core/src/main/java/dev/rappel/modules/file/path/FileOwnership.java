@@ -125,7 +125,9 @@ public record FileOwnership(
      */
     public static Obstacle unpredictable(HostPath path) {
         return new Obstacle(
-                "earlier tasks determine the state of " + path.text(), "run the earlier tasks first", Change.Lifted.BY_ACTS);
+                "earlier tasks determine the state of " + path.text(),
+                "run the earlier tasks first",
+                Change.Lifted.BY_ACTS);
     }
 
     /** Explains why the task's user cannot create, replace or remove a path. */

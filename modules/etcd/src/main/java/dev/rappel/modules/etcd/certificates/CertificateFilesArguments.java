@@ -20,7 +20,8 @@ public record CertificateFilesArguments(
         @ExampleValue("\"{{renewal.step}}\"")
         String step,
 
-        @Doc("Whether to verify that the member presents its new certificates and can reach its peers. This check fails while the peers' certificates are expired.")
+        @Doc(
+                "Whether to verify that the member presents its new certificates and can reach its peers. This check fails while the peers' certificates are expired.")
         @DefaultValue("true")
         @ExampleValue("false")
         boolean verify,

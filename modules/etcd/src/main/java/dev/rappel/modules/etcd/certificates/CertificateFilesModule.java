@@ -91,8 +91,7 @@ public final class CertificateFilesModule implements Module<CertificateFilesArgu
             acts.add(Act.quiet(Act.Kind.CHANGE, file.old().path(), file.description(), steps.toArray(Step[]::new)));
         }
         if (verifies(call.args())) {
-            acts.add(Act.quiet(
-                    Act.Kind.CHECK, "connections", "verify that the member presents the new certificates"));
+            acts.add(Act.quiet(Act.Kind.CHECK, "connections", "verify that the member presents the new certificates"));
         }
         return new Change.Some<>(acts, new State(List.of()), Set.of());
     }

@@ -105,7 +105,8 @@ final class NewCertificateCheck {
             add(
                     member,
                     "no new files were found",
-                    "place the new files in a subdirectory named after the host, with the same names as on the host: " + names);
+                    "place the new files in a subdirectory named after the host, with the same names as on the host: "
+                            + names);
         }
         for (String prefix : MemberTlsFiles.KEY_PAIR_PREFIXES) {
             Optional<PemReader> cert = member.newFiles(prefix + "cert-file");

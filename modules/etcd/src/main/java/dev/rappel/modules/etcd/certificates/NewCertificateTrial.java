@@ -52,14 +52,15 @@ final class NewCertificateTrial {
                                     presentKey.privateKey(),
                                     List.of())
                             .with(host, peer))) {
-                return Optional.of(new ClusterProblem(
-                        host.name(),
-                        "%s refuses %s (%s)"
-                                .formatted(
-                                        peer.name(),
-                                        given.get().name(),
-                                        refusal.get().why()),
-                        "issue a certificate whose subjectAltName includes the host's source address (see `ip route get PEER`), and check that it is not revoked"));
+                return Optional.of(
+                        new ClusterProblem(
+                                host.name(),
+                                "%s refuses %s (%s)"
+                                        .formatted(
+                                                peer.name(),
+                                                given.get().name(),
+                                                refusal.get().why()),
+                                "issue a certificate whose subjectAltName includes the host's source address (see `ip route get PEER`), and check that it is not revoked"));
             }
         }
         return Optional.empty();

@@ -51,12 +51,16 @@ public final class RenewalPreflightModule
                             ValueType.Simple.TEXT,
                             "`trust`: members start trusting the new CA too; `certificates`: new certificates are installed; `drop`: the old CA is removed; `replace`: the CA has expired, and"
                                     + " everything is replaced at once; `none`: nothing is left to do."),
-                    new DeclaredOutput("restarts", ValueType.Simple.BOOL, "Whether the next step requires a rolling restart."),
+                    new DeclaredOutput(
+                            "restarts", ValueType.Simple.BOOL, "Whether the next step requires a rolling restart."),
                     new DeclaredOutput(
                             "working",
                             ValueType.Simple.BOOL,
                             "Whether all members are running with unexpired certificates."),
-                    new DeclaredOutput("next", ValueType.Simple.TEXT, "The action required after the next step; empty if there is none."));
+                    new DeclaredOutput(
+                            "next",
+                            ValueType.Simple.TEXT,
+                            "The action required after the next step; empty if there is none."));
 
     private final MemberDiscovery discovery;
 

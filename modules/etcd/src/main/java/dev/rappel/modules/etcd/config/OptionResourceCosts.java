@@ -31,7 +31,8 @@ public final class OptionResourceCosts {
                 number(value)
                         .map(count -> minor.compareTo(TRIMS_MEMORY) < 0
                                 ? "up to %d log entries are retained in memory".formatted(count + CATCH_UP_ENTRIES)
-                                : "a snapshot is written every %d log entries; memory use is unaffected".formatted(count));
+                                : "a snapshot is written every %d log entries; memory use is unaffected"
+                                        .formatted(count));
             case "quota-backend-bytes" ->
                 quota(value)
                         .map(bytes -> "the database may use up to %s of disk, and needs as much memory to perform well"

@@ -116,7 +116,9 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                 List.of(
                         on
                                 ? Act.quiet(
-                                        Act.Kind.CHECK, "storage", "wait until the storage version is " + target + " on every member")
+                                        Act.Kind.CHECK,
+                                        "storage",
+                                        "wait until the storage version is " + target + " on every member")
                                 : Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)),
                 state,
                 Set.of("enabled", "target"));
@@ -132,7 +134,10 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                                                 Act.Kind.CHANGE,
                                                 "downgrade",
                                                 "enabled → off, cluster and storage stay at " + target)
-                                        : Act.quiet(Act.Kind.CHECK, "downgrade", "wait until the leader ends the downgrade")),
+                                        : Act.quiet(
+                                                Act.Kind.CHECK,
+                                                "downgrade",
+                                                "wait until the leader ends the downgrade")),
                         state,
                         Set.of("enabled", "target"));
     }

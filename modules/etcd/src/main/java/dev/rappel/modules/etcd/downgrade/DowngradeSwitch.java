@@ -245,7 +245,9 @@ final class DowngradeSwitch {
                                     && !DowngradeProgress.is(
                                             a.status().storage().orElse(""), minors.getFirst())))
                     .forEach(a -> found.add(new ClusterProblem(
-                            a.host(), "the cluster and storage versions have not returned to " + minors.getFirst(), "")));
+                            a.host(),
+                            "the cluster and storage versions have not returned to " + minors.getFirst(),
+                            "")));
         }
         return found;
     }

@@ -16,7 +16,8 @@ public record HealthArguments(
         @ExampleValue("60s")
         Duration timeout,
 
-        @Doc("Require only a healthy quorum and ignore unresponsive members. Intended for playbooks that recover such members.")
+        @Doc(
+                "Require only a healthy quorum and ignore unresponsive members. Intended for playbooks that recover such members.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean quorum,

@@ -63,7 +63,9 @@ public final class HealthSpecs {
                     new DeclaredOutput("oldest", ValueType.Simple.VERSION, "The lowest version that a member runs."),
                     new DeclaredOutput("newest", ValueType.Simple.VERSION, "The highest version that a member runs."),
                     new DeclaredOutput(
-                            "minor", ValueType.Simple.TEXT, "The highest minor version that a member runs, such as `3.6`."),
+                            "minor",
+                            ValueType.Simple.TEXT,
+                            "The highest minor version that a member runs, such as `3.6`."),
                     new DeclaredOutput("downgrade", ValueType.Simple.BOOL, "Whether a cluster downgrade is enabled."),
                     new DeclaredOutput(
                             "alarms",

@@ -43,7 +43,9 @@ final class MemberVersionCheck {
             }
             if (status.downgrade().filter(MemberStatus.Downgrade::enabled).isPresent()) {
                 found.add(new ClusterProblem(
-                        a.host(), "a downgrade is still enabled", "finish or cancel the downgrade with etcd.downgrade"));
+                        a.host(),
+                        "a downgrade is still enabled",
+                        "finish or cancel the downgrade with etcd.downgrade"));
             }
         }
         return found;

@@ -264,7 +264,8 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
 
     @Override
     public Undo undo(State before, ModuleCall<JoinArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible("the member is not promoted until it is serving; run the playbook again to resume the join");
+        return new Undo.Impossible(
+                "the member is not promoted until it is serving; run the playbook again to resume the join");
     }
 
     @Override

@@ -233,7 +233,8 @@ record JoinPlanner(
         if (problem.isPresent()) {
             throw refused(
                     "the new member would not start: " + problem.get(),
-                    "correct the configuration on %s, which is the template for the new member".formatted(source.name()));
+                    "correct the configuration on %s, which is the template for the new member"
+                            .formatted(source.name()));
         }
     }
 
@@ -303,7 +304,8 @@ record JoinPlanner(
         return defaultData.map(directory -> Act.quiet(
                 Act.Kind.REMOVE,
                 "default member",
-                "stop the empty single-member etcd on localhost; its data is kept in " + directory + "/member.removed-DATE",
+                "stop the empty single-member etcd on localhost; its data is kept in " + directory
+                        + "/member.removed-DATE",
                 ScriptFactory.step(ScriptFactory.text(JoinPlanner.class, "aside.sh"), newHost.unit(), directory, "")));
     }
 

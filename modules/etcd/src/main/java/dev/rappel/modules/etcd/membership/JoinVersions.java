@@ -60,7 +60,8 @@ final class JoinVersions {
         boolean enabled = isDowngradeEnabled(cluster);
         if (enabled && voters != 2) {
             throw Failure.of(Failure.Kind.REFUSED, "a downgrade is enabled, and no member can join until it has ended")
-                    .help("exclude the new host with -l, and finish the downgrade with the playbook that started it; a lost member can be removed first");
+                    .help(
+                            "exclude the new host with -l, and finish the downgrade with the playbook that started it; a lost member can be removed first");
         }
         return enabled;
     }

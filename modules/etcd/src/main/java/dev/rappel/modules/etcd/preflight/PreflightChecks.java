@@ -151,7 +151,9 @@ final class PreflightChecks {
                     .forEach(reported::add);
             if (!crossesOldest()) {
                 found.add(new ClusterProblem(
-                        "the cluster", "authentication is enabled, but no user was specified", AuthStatus.CREDENTIALS_HELP));
+                        "the cluster",
+                        "authentication is enabled, but no user was specified",
+                        AuthStatus.CREDENTIALS_HELP));
             }
         }
         ClusterHealthCheck.findings(context.cluster()).stream()
@@ -247,10 +249,11 @@ final class PreflightChecks {
                 .flatMap(member -> MinorVersion.parse(member.status().version()).stream())
                 .anyMatch(minor -> !minor.equals(step.to()));
         if (cluster.voters().size() == 2 && restartsVoter) {
-            found.add(new ClusterProblem(
-                    "the cluster",
-                    "the quorum requires both of its two voters, so neither can be restarted",
-                    "add a new host to the inventory group etcd and run etcd-replace-member.yml, then run this playbook again"));
+            found.add(
+                    new ClusterProblem(
+                            "the cluster",
+                            "the quorum requires both of its two voters, so neither can be restarted",
+                            "add a new host to the inventory group etcd and run etcd-replace-member.yml, then run this playbook again"));
         }
     }
 
@@ -276,7 +279,8 @@ final class PreflightChecks {
                             .isEmpty())
                     .ifPresent(d -> found.add(new ClusterProblem(
                             "the cluster",
-                            "a downgrade to " + d.target() + " is in progress, but this playbook's target is " + step.to(),
+                            "a downgrade to " + d.target() + " is in progress, but this playbook's target is "
+                                    + step.to(),
                             "finish it with the playbook that started it, or roll it back: "
                                     + MinorVersion.parse(d.target())
                                             .map(MinorVersion::next)

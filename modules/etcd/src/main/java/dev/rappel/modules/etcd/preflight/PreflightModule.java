@@ -113,12 +113,13 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                 .ifPresent(outage -> warnings.add(Act.quiet(Act.Kind.CHECK, "clients", outage)));
         List<String> oneWay = PreflightChecks.oneWay(state.situation, call.args());
         if (!oneWay.isEmpty()) {
-            warnings.add(Act.quiet(
-                    Act.Kind.CHECK,
-                    "way back",
-                    "no safe rollback for "
-                            + String.join(", ", oneWay)
-                            + ", which run a release older than 3.4.32; a member that fails remains on the new version"));
+            warnings.add(
+                    Act.quiet(
+                            Act.Kind.CHECK,
+                            "way back",
+                            "no safe rollback for "
+                                    + String.join(", ", oneWay)
+                                    + ", which run a release older than 3.4.32; a member that fails remains on the new version"));
         }
         // Warnings appear once, in the plan, and block nothing.
         return warnings.isEmpty() || call.done().isPresent()

@@ -227,7 +227,8 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         }
         if (RestoreTool.find(member).isEmpty()) {
             return problem(
-                    "etcdutl %s is required to restore the snapshot, but is not installed".formatted(minor().orElseThrow()),
+                    "etcdutl %s is required to restore the snapshot, but is not installed"
+                            .formatted(minor().orElseThrow()),
                     "copy etcdutl (etcdctl before 3.5) from the matching release archive into the directory of the etcd binary");
         }
         if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {

@@ -59,7 +59,9 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
         return Act.quiet(
                 Act.Kind.CHANGE,
                 member.dataDir() + "/member",
-                member.hasData() ? "the restored data; the current data is kept as a backup next to it" : "the restored data",
+                member.hasData()
+                        ? "the restored data; the current data is kept as a backup next to it"
+                        : "the restored data",
                 step("replace.sh", args.deadline(), member.dataDir(), member.walDir()));
     }
 

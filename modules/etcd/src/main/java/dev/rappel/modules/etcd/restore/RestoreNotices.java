@@ -101,7 +101,9 @@ final class RestoreNotices {
                     "caches",
                     "this etcd version is too old to bump the revision, so the revision decreases; after the restore, restart caching clients such as kube-apiserver and controllers");
         } else {
-            add("revisions", "bumped past all earlier revisions, to the Unix time in microseconds; watchers must resynchronize");
+            add(
+                    "revisions",
+                    "bumped past all earlier revisions, to the Unix time in microseconds; watchers must resynchronize");
         }
     }
 

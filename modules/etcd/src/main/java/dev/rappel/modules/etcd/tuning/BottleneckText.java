@@ -39,8 +39,8 @@ final class BottleneckText {
         double roundTrip = state.roundTrip();
         double answer = state.slowest(MemberMetrics::roundTrip);
         if (disks.isEmpty() && answer > SLOW_NETWORK && roundTrip < answer / 2) {
-            busy.add(
-                    "members are overloaded: they respond in %s, but the network round trip is %s".formatted(text(answer), text(roundTrip)));
+            busy.add("members are overloaded: they respond in %s, but the network round trip is %s"
+                    .formatted(text(answer), text(roundTrip)));
         }
         List<String> lines = new ArrayList<>(disks);
         lines.addAll(busy);

@@ -104,7 +104,8 @@ record PeerTrafficPriorityState(
         if (!below.isEmpty()) {
             String[] names = below.getFirst().split(" ", 2);
             return Optional.of(new Change.Blocked<>(
-                    "peer traffic is routed through %s, but is queued on the underlying interface %s".formatted(names[0], names[1]),
+                    "peer traffic is routed through %s, but is queued on the underlying interface %s"
+                            .formatted(names[0], names[1]),
                     "prioritize traffic on that interface manually, or omit `traffic` from `tune`"));
         }
         return queues.stream()

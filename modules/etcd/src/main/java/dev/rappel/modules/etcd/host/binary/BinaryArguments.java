@@ -16,7 +16,8 @@ public record BinaryArguments(
         @ExampleValue("3.6.14")
         VersionNumber version,
 
-        @Doc("The official release `.tar.gz` on the control machine. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
+        @Doc(
+                "The official release `.tar.gz` on the control machine. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE)
         Optional<String> archive,
@@ -26,7 +27,8 @@ public record BinaryArguments(
         @ExampleValue("true")
         boolean stage,
 
-        @Doc("`true`: roll back to the previous binaries. Binaries already at that minor version are kept, regardless of patch version; all other binaries are restored from their backups.")
+        @Doc(
+                "`true`: roll back to the previous binaries. Binaries already at that minor version are kept, regardless of patch version; all other binaries are restored from their backups.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean back,

@@ -41,8 +41,6 @@ public record PackagedBinary(String path, String name, boolean held, String mana
     public String help() {
         return manager.equals("dpkg")
                 ? "prevent package upgrades: apt-mark hold " + name + "; or set etcd_allow_packaged: true"
-                : "prevent package upgrades: dnf versionlock add "
-                        + name
-                        + "; and set etcd_allow_packaged: true";
+                : "prevent package upgrades: dnf versionlock add " + name + "; and set etcd_allow_packaged: true";
     }
 }

@@ -186,7 +186,8 @@ public final class RestartBlockers {
                 .filter(m -> m.compareTo(NEEDS_MAPPING) >= 0)
                 .flatMap(_ -> config.setting("peer-transport-security"))
                 .map(s -> new HostProblem(
-                        s.location().at() + " is empty, which etcd rejects at startup", "remove the empty section, or add its keys"));
+                        s.location().at() + " is empty, which etcd rejects at startup",
+                        "remove the empty section, or add its keys"));
     }
 
     /**

@@ -147,14 +147,16 @@ public final class VersionChangeCheck {
         Optional<DiscoveredMember.DataDirectory> data = member.dataDirectory(config);
         if (data.isEmpty() && config.parseError().isEmpty()) {
             found.add(new HostProblem(
-                    "the member's data directory " + config.value("data-dir").orElse("(not configured)") + " was not found",
+                    "the member's data directory " + config.value("data-dir").orElse("(not configured)")
+                            + " was not found",
                     "start the member once, or correct its data-dir"));
         }
         data.filter(d -> d.freeBytes() < d.dbBytes() * freeSpaceFactor)
                 .ifPresent(d -> found.add(new HostProblem(
                         "only %s free at %s, and the database size is %s"
                                 .formatted(mib(d.freeBytes()), d.path(), mib(d.dbBytes())),
-                        "free up disk space (required: %s times the database size), or set etcd_free_space".formatted(freeSpaceFactor))));
+                        "free up disk space (required: %s times the database size), or set etcd_free_space"
+                                .formatted(freeSpaceFactor))));
     }
 
     /** Whether the binaries of this minor version are already staged or installed. */

@@ -24,7 +24,8 @@ public record ConfigTranslationArguments(
         @Doc("The target version of the translation; a minor version is sufficient.") @ExampleValue("3.6.14")
         VersionNumber to,
 
-        @Doc("Whether to translate options. `false` only restores the backups made when translating from the target version; use it for a stopped member that may be configured for either version.")
+        @Doc(
+                "Whether to translate options. `false` only restores the backups made when translating from the target version; use it for a stopped member that may be configured for either version.")
         @DefaultValue("true")
         @ExampleValue("false")
         boolean translate) {}

@@ -15,8 +15,9 @@ import java.util.function.Predicate;
 
 /** Arguments of {@code etcd.start}; the guard connects to the members with {@code access}. */
 public record MemberRestartArguments(
-        @Doc("The timeout for the member to stop, and again to start serving. Increase it for a large database or for a member that needs a snapshot from the leader. Default: 3 minutes each, or the unit's"
-                + " TimeoutStopSec and TimeoutStartSec if longer; 30 minutes if they are set to infinity.")
+        @Doc(
+                "The timeout for the member to stop, and again to start serving. Increase it for a large database or for a member that needs a snapshot from the leader. Default: 3 minutes each, or the unit's"
+                        + " TimeoutStopSec and TimeoutStartSec if longer; 30 minutes if they are set to infinity.")
         @DefaultFromVariable("etcd_start_deadline")
         @ExampleValue("15m")
         Optional<Duration> deadline,

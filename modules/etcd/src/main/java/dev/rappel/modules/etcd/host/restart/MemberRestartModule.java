@@ -462,9 +462,10 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
         return scripts.isEmpty() || !state.isFresh()
                 ? Optional.empty()
-                : note("etcd is started by "
-                        + scripts.getFirst()
-                        + ", so changes to the script's inputs may not be detected; after such a change, restart with -e etcd_restart_all=true");
+                : note(
+                        "etcd is started by "
+                                + scripts.getFirst()
+                                + ", so changes to the script's inputs may not be detected; after such a change, restart with -e etcd_restart_all=true");
     }
 
     private static Optional<Message> note(String text) {

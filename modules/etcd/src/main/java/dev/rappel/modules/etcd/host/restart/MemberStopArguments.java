@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.stop}; the service guard connects with {@code access}. */
 public record MemberStopArguments(
-        @Doc("The timeout for the member to stop, and to resume serving during a rollback. Default: the same as for `etcd.start`.")
+        @Doc(
+                "The timeout for the member to stop, and to resume serving during a rollback. Default: the same as for `etcd.start`.")
         @DefaultFromVariable("etcd_start_deadline")
         @ExampleValue("15m")
         Optional<Duration> deadline,

@@ -91,7 +91,8 @@ public final class StartupPlacesCheck {
         return switch (fields[0]) {
             case "log" ->
                 new HostProblem(
-                        "the member's WAL is in " + fields[1] + ", but after a restart the member would use " + walDirectory,
+                        "the member's WAL is in " + fields[1] + ", but after a restart the member would use "
+                                + walDirectory,
                         "set its wal-dir to " + fields[1] + "; to move the WAL, stop the member first");
             case "absent" -> unbindable(fields[1] + ", which is not an address of this host");
             default -> unbindable("port " + fields[1].replaceFirst(" ", ", where ") + " is already listening");
