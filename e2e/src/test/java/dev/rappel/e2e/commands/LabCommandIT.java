@@ -188,7 +188,7 @@ final class LabCommandIT {
             assertThat(load.status()).isEqualTo(7);
             assertThat(load.out()).isEmpty();
             assertThat(load.err())
-                    .contains("no member of lab it-command answers")
+                    .contains("no member of lab it-command responds")
                     .contains("etcd1 inactive, etcd2 inactive, etcd3 inactive");
         } finally {
             for (String host : hosts) {

@@ -84,7 +84,7 @@ final class LockIT {
 
             assertThat(second.status()).as(second.out() + second.err()).isEqualTo(6);
             assertThat(second.out())
-                    .contains("another run is working on host1")
+                    .contains("another run is in progress on host1")
                     .contains("run " + holder + ", process " + first.pid())
                     .containsPattern("since 20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC")
                     .contains(
@@ -175,7 +175,7 @@ final class LockIT {
 
         assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "earlier runs:");
         LocalCommand.Result late = site.rappel("resume", "-y").run();
-        assertThat(late.err()).contains("there is no run to resume");
+        assertThat(late.err()).contains("no run to resume");
         assertThat(late.status()).isEqualTo(4);
     }
 

@@ -239,12 +239,12 @@ final class RollServiceIT {
         assertThat(kept()).isEmpty();
         assertThat(site.on("host3", "systemctl show -p MainPID hello")).isEqualTo(before);
         assertThat(result.out())
-                .contains("host2: hello.service does not stay up")
+                .contains("host2: hello.service exited after it was started")
                 .contains("| no such option")
                 .contains("✓ host2  rolled back")
                 .contains("< host2  rolled back")
                 .contains("- host3  untouched")
-                .contains("journalctl -u hello.service", "run it again")
+                .contains("journalctl -u hello.service", "run the playbook again")
                 .doesNotContain("\tat ");
 
         // After the fix, the same command continues: one host has nothing left to do.

@@ -114,8 +114,8 @@ final class Downgrade37IT {
         for (LocalCommand.Result plan : List.of(restart, roll.plan())) {
             assertThat(plan.out())
                     .contains("--name is set twice")
-                    .contains("refuses /etc/etcd/pki/peer.pem (unknown authority)")
-                    .contains("peer-key.pem is not the key of /etc/etcd/pki/peer.pem");
+                    .contains("rejects /etc/etcd/pki/peer.pem (unknown authority)")
+                    .contains("peer-key.pem does not match the certificate /etc/etcd/pki/peer.pem");
         }
         assertThat(restart.out()).contains("0 restarts, 3 blocked");
     }

@@ -180,14 +180,14 @@ final class MemberReturnIT {
         String refusePeers = "echo ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem >> /etc/etcd.env";
         on(roll, refusePeers + " && systemctl restart etcd");
 
-        assertThat(run(roll, 8, restart, "-e", "etcd_quorum_timeout=2s")).contains("cannot open new connections");
+        assertThat(run(roll, 8, restart, "-e", "etcd_quorum_timeout=2s")).contains("cannot establish new connections");
         // The plan must not see the option, or it would block the start.
         on(roll, """
             systemctl stop etcd && sed -i /CRL/d /etc/etcd.env && mkdir -p /etc/systemd/system/etcd.service.d
             printf '[Service]\\nExecStartPre=+/bin/sh -c "%s"\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
             systemctl daemon-reload
             """.formatted(refusePeers));
-        assertThat(run(roll, 8, start, "-e", "etcd_quorum_timeout=2s")).contains("cannot open new connections");
+        assertThat(run(roll, 8, start, "-e", "etcd_quorum_timeout=2s")).contains("cannot establish new connections");
 
         on(
                 roll,

@@ -134,7 +134,7 @@ final class PrintedRemediesIT {
                 roll.rappel("plan", CHANGE_VERSION, "-e", "etcd_archives=" + releases, "-e", "etcd_target=3.6");
 
         assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
-        assertThat((plan.out() + plan.err()).replaceAll("\\s+", " ")).contains("v2 keys in its data");
+        assertThat((plan.out() + plan.err()).replaceAll("\\s+", " ")).contains("data contains v2 keys");
     }
 
     @Test

@@ -63,7 +63,7 @@ public final class RecoveryIT {
 
         LocalCommand.Result early = roll.rappel("plan", playbook, "-e", snapshot);
         assertThat(early.status()).isEqualTo(4);
-        assertThat(early.out()).contains("the cluster serves");
+        assertThat(early.out()).contains("the cluster is serving");
         for (String step : List.of("user add root:r", "user grant-role root root", "auth enable")) {
             assertThat(roll.cluster().etcdctl(step.split(" ", -1)).ok())
                     .as(step)
@@ -71,7 +71,7 @@ public final class RecoveryIT {
         }
         LocalCommand.Result withoutCredentials = roll.rappel("plan", playbook, "-e", snapshot);
         assertThat(withoutCredentials.status()).isEqualTo(4);
-        assertThat(withoutCredentials.out()).contains("the cluster serves");
+        assertThat(withoutCredentials.out()).contains("the cluster is serving");
         assertThat(roll.cluster().etcdctl("--user", "root:r", "auth", "disable").ok())
                 .isTrue();
 

@@ -66,12 +66,12 @@ final class Refused34IT {
             assertThat(run.out() + run.err())
                     .contains("the target: 3.4.31 is too old a patch of 3.4")
                     .contains("use 3.4.32 or newer")
-                    .contains("authentication is on, and etcd 3.4 and 3.5 store passwords" + " differently")
+                    .contains("authentication is enabled, and etcd 3.4 and 3.5 store passwords differently")
                     .contains("etcdctl auth disable and delete the users")
                     .contains("etcd2: ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem"
                             + " (/etc/systemd/system/etcd.service.d/zz-test.conf): etcd"
                             + " 3.4 cannot use separate certificates")
-                    .contains("change or remove it manually on all members");
+                    .contains("change or remove the option manually on all members");
             assertThat(roll.untouched()).isEqualTo(before);
         } finally {
             etcdctl("--user=root:pw", "auth", "disable");

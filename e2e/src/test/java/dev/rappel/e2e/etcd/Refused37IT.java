@@ -96,7 +96,7 @@ final class Refused37IT {
         String output = refused(three.withInventoryOf("etcd1", "etcd2"));
         assertThat(output)
                 .containsPattern("member etcd3 \\([0-9a-f]+, https://.*:2380\\): not on any host of this" + " play")
-                .contains("add its host to the play: to its inventory group");
+                .contains("add its host to the inventory group");
     }
 
     @Test
@@ -105,8 +105,8 @@ final class Refused37IT {
         grow(three, "etcd2");
         try {
             assertThat(refused(three))
-                    .containsPattern("etcd2: only [12] MiB free at /var/lib/etcd, where the database takes")
-                    .contains("free 2.5 times the size of the database");
+                    .containsPattern("etcd2: only [12] MiB free at /var/lib/etcd, and the database size is")
+                    .contains("2.5 times the database size");
         } finally {
             HostFaults.undo(three.host("etcd2"), new HostFault.FillDisk(DATA, LEFT));
         }
@@ -176,7 +176,7 @@ final class Refused37IT {
                 .contains("use 3.5.32 or newer")
                 .contains("promote or remove it first: etcdctl member promote ")
                 .contains("use the release for amd64")
-                .contains("free 2.5 times the size of the database");
+                .contains("2.5 times the database size");
     }
 
     /** Asserts that the run is refused and changes nothing, and returns its output. */

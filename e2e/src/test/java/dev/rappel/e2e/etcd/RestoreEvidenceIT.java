@@ -66,7 +66,7 @@ final class RestoreEvidenceIT {
         }
         LocalCommand.Result learner = plan(roll, "-l", "etcd4");
         assertThat(learner.status()).as(learner.out() + learner.err()).isEqualTo(4);
-        assertThat(learner.out()).contains("the cluster serves there");
+        assertThat(learner.out()).contains("the cluster is still serving");
 
         // One voter restarts without a quorum, one is stopped, one fails to start.
         roll.host("etcd2").exec("systemctl kill -s KILL etcd; systemctl stop etcd");
@@ -81,7 +81,7 @@ final class RestoreEvidenceIT {
 
     private static void assertBlocked(LocalCommand.Result plan) {
         assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
-        assertThat(plan.out()).contains("the cluster may still serve");
+        assertThat(plan.out()).contains("the cluster may still be serving");
     }
 
     private static LocalCommand.Result plan(TestRoll roll, String... options) throws Exception {

@@ -105,7 +105,7 @@ final class RestoreSafetyIT {
                 LocalCommand.Result rule = roll.host("etcd1").exec(CUT_OFF + verdict);
                 assertThat(rule.ok()).as(rule.err()).isTrue();
                 assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd1"))
-                        .contains("etcd2 (https:", "etcd3 (https:", "the cluster serves there");
+                        .contains("etcd2 (https:", "etcd3 (https:", "the cluster is still serving");
             }
             for (String host : List.of("etcd2", "etcd3")) {
                 roll.host(host).exec("systemctl kill -s KILL etcd; systemctl stop etcd");

@@ -163,7 +163,7 @@ final class StepByStepIT {
             - {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: stopped}, command: sync]}
             - {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: started}]}
             """);
-        assertThat(expect(4, "plan", coldBackup).out()).contains("stays stopped until this task");
+        assertThat(expect(4, "plan", coldBackup).out()).contains("remains stopped until this task");
 
         Path reboot = roll.written("reboot.yml", """
             - hosts: etcd1

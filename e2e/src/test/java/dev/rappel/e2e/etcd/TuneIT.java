@@ -142,7 +142,7 @@ final class TuneIT {
         }
         assertThat(succeeds("run", "-e", "tune=heartbeat", "-e", "etcd_heartbeat=150"))
                 .contains("the disk of etcd2 is slow")
-                .contains("longer timers do not fix a slow disk")
+                .contains("longer timeouts do not fix a slow disk")
                 .contains("0 changed");
         HostFaults.undo(roll.host("etcd2"), disk);
     }

@@ -334,7 +334,7 @@ final class ConnectIT {
             connector.connect(at(2503, known, "-i", right.toString()), LIMIT).close();
         }
         Failure many = failure(at(2501, known, keys));
-        assertThat(many.why()).contains("the host allows no more attempts: 1 key");
+        assertThat(many.why()).contains("limit on authentication attempts: 1 key");
         assertThat(many.help()).contains("ansible_ssh_private_key_file");
         Failure macs = failure(at(2504, known, "-i", right.toString()));
         assertThat(macs.why()).contains("no common MACs", "only umac-128-etm@openssh.com");

@@ -659,7 +659,7 @@ final class HostConnectionsIT {
                 String uses = "cat <<E\nhere\nE\nstat -c %a /; cd /; cd bin; echo /etc/host[n]ame; env | grep TMP";
                 assertThat(access.run(script(uses))).isEqualTo(new ScriptResult(1, "here\n755\n/etc/hostname\n", ""));
                 Script late = Script.of("sleep 4714 & sleep 4715", Duration.ofMillis(1500));
-                assertThat(failure(() -> access.run(late)).why()).startsWith("it was killed");
+                assertThat(failure(() -> access.run(late)).why()).startsWith("the script was killed");
                 assertThat(host.exec("pgrep -fx 'sleep 471[45]'").out()).isEmpty();
             }
             assertThat(links.to("chatty", RunAs.LOGIN).run(script("module")).out())

@@ -190,8 +190,8 @@ final class LabClusterIT {
         Release release = lab.release("3.7");
         ClusterSpec spec = ClusterSpec.of(1, release.version()).flag("enable-v2", "true"); // gone since 3.6
         Failure failure = catchThrowableOfType(Failure.class, () -> start(spec, release));
-        assertThat(failure.what()).isEqualTo("etcd on n1 did not come up");
-        assertThat(failure.why()).contains("its unit keeps failing");
+        assertThat(failure.what()).isEqualTo("etcd on n1 did not become ready");
+        assertThat(failure.why()).contains("unit failed repeatedly");
         assertThat(failure.evidence()).anyMatch(line -> line.contains("enable-v2"));
         assertThat(lab.host(0)
                         .exec("ls /usr/local/bin/etcd /etc/systemd/system/etcd.service")

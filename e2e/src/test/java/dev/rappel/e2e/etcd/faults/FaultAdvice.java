@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
  */
 record FaultAdvice(String text) {
     private static final Pattern COMMAND =
-            Pattern.compile("rappel resume(?: ([\\w-]*\\w))?|run (?:it|this playbook) again"
+            Pattern.compile("rappel resume(?: ([\\w-]*\\w))?|run (?:the|this) playbook again"
                     + "|rappel run (\\S*\\.yml)|(etcd-(?!health)[\\w.-]+\\.yml)");
 
     /** Matches the command that kills a process holding a host's lock. */
     private static final Pattern KILL =
-            Pattern.compile("(?s)(?:still held|is working) on (\\S+).*?release the lock:.*?(kill \\d+)");
+            Pattern.compile("(?s)(?:still held|in progress) on (\\S+).*?release the lock:.*?(kill \\d+)");
 
     /** A command on a host. */
     record OnHost(String host, String command) {}

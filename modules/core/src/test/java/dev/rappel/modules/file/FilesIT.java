@@ -260,7 +260,7 @@ class FilesIT {
                         Change.Blocked.class,
                         b -> assertThat(b.why())
                                 .isEqualTo(
-                                        "in /tmp only `root` may replace or remove" + " /tmp/roots.conf, not `ops`"));
+                                        "/tmp has the sticky bit set: only `root` can replace or remove /tmp/roots.conf, not `ops`"));
         var state = Rounds.observe(root, copy, call);
         var some = (Change.Some<PathState>) copy.diff(state, call);
         Rounds.undo(user, copy.undo(state, call, some));
@@ -277,7 +277,7 @@ class FilesIT {
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
                         b -> assertThat(b.why())
-                                .isEqualTo("`ops` may not remove the contents of" + " /srv/own/a/roots"));
+                                .isEqualTo("`ops` is not permitted to remove the contents of /srv/own/a/roots"));
         assertThat(Rounds.diff(root, file, gone)).isInstanceOf(Change.Some.class);
         out("rmdir /srv/own/a/roots/empty");
         var undo = (Undo.Steps) Rounds.run(user, file, gone).undo();

@@ -182,7 +182,7 @@ class ProbesIT {
         Failure failure =
                 catchThrowableOfType(Failure.class, () -> waits.act(access, closed, Act.quiet(Act.Kind.CHECK, "", "")));
         assertThat(failure.what()).contains("timed out after 1s");
-        assertThat(failure.why()).contains("it accepts no connection");
+        assertThat(failure.why()).contains("cannot connect");
     }
 
     @Test

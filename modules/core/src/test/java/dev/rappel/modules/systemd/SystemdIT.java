@@ -370,7 +370,7 @@ class SystemdIT {
                 Failure.class, () -> module.act(root, call, some.acts().getFirst()));
         assertThat(failure).isNotNull();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
-        assertThat(failure.what()).isEqualTo("crash.service does not stay up");
+        assertThat(failure.what()).isEqualTo("crash.service exited after it was started");
         assertThat(failure.why()).contains("status 3");
         assertThat(failure.evidence()).contains("the port is taken");
         // As the engine does it: what came last goes first, then what depends on all.
@@ -616,7 +616,7 @@ class SystemdIT {
                     .isInstanceOfSatisfying(
                             Change.Blocked.class,
                             b -> assertThat(b.why())
-                                    .startsWith("flap.service does not stay up")
+                                    .startsWith("flap.service is in a restart loop")
                                     .endsWith("its main process exited with status 3"));
         }
         out("systemctl stop flap");
