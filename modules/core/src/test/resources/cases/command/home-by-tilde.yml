@@ -1,3 +1,3 @@
 args:
   cmd: touch ~/x
-refused: 'only a shell can interpret `~/`, and no shell runs `cmd`: use `shell:` instead of `command:`, or put it in single quotes to pass it literally'
+refused: 'shell syntax such as `~/` is not interpreted in `cmd`: use `shell:` instead of `command:`, or single-quote the text to pass it literally'

@@ -1,3 +1,3 @@
 args:
   cmd: mkdir -p "$HOME/x"
-refused: 'only a shell can interpret `$NAME`, and no shell runs `cmd`: use `shell:` instead of `command:`, or put it in single quotes to pass it literally'
+refused: 'shell syntax such as `$NAME` is not interpreted in `cmd`: use `shell:` instead of `command:`, or single-quote the text to pass it literally'

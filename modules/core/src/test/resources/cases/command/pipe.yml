@@ -1,3 +1,3 @@
 args:
   cmd: pg_dump shop > /srv/shop.sql
-refused: 'only a shell can interpret `|`, `>` or `&&`, and no shell runs `cmd`: use `shell:` instead of `command:`, or put it in single quotes to pass it literally'
+refused: 'shell syntax such as `|`, `>` or `&&` is not interpreted in `cmd`: use `shell:` instead of `command:`, or single-quote the text to pass it literally'

@@ -1,4 +1,4 @@
 args:
   content: a
   dest: /srv/
-refused: "`dest` must be the file itself, not its directory: it must not end with `/`"
+refused: "`dest` must be a file path, not a directory, and must not end with `/`"

@@ -1,7 +1,7 @@
 args:
   content: a
   dest: /srv/app/f
-blocked: there is no directory /srv/app (for now)
+blocked: "no such directory: /srv/app (for now)"
 reply: |
   me 0:0:root:root
   owner :

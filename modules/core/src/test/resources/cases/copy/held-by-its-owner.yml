@@ -1,7 +1,7 @@
 args:
   content: a
   dest: /tmp/f
-blocked: "in /tmp only `root` may replace or remove /tmp/f, not `deploy`"
+blocked: "/tmp has the sticky bit set: only `root` can replace or remove /tmp/f, not `deploy`"
 reply: |
   me 1000:1000:deploy:deploy
   owner :

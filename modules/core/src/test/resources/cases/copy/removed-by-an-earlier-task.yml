@@ -3,7 +3,7 @@ args:
   dest: /srv/app/f
 earlier:
   - {kind: remove, subject: /srv/app}
-blocked: there is no directory /srv/app (for now)
+blocked: "no such directory: /srv/app (for now)"
 reply: |
   me 0:0:root:root
   owner :

@@ -1,7 +1,7 @@
 args:
   content: a
   dest: /etc/f
-blocked: "`deploy` may not write to /etc"
+blocked: "`deploy` has no write permission on /etc"
 reply: |
   me 1000:1000:deploy:deploy
   owner :

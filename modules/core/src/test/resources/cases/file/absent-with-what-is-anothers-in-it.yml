@@ -1,7 +1,7 @@
 args:
   path: /srv/app
   state: absent
-blocked: "`deploy` may not remove the contents of /srv/app/logs"
+blocked: "`deploy` is not permitted to remove the contents of /srv/app/logs"
 reply: |
   me 1000:1000:deploy:deploy
   owner :

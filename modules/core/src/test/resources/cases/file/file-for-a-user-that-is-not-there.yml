@@ -1,7 +1,7 @@
 args:
   path: /srv/x
   owner: ghost
-blocked: there is no user `ghost` on the host (for now)
+blocked: user `ghost` does not exist on the host (for now)
 reply: |
   me 0:0:root:root
   owner :

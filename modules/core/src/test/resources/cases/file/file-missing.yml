@@ -1,7 +1,7 @@
 args:
   path: /srv/x
   mode: "0600"
-blocked: there is no file /srv/x (for now)
+blocked: "no such file: /srv/x (for now)"
 reply: |
   me 0:0:root:root
   owner :

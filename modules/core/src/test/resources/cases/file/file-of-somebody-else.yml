@@ -1,7 +1,7 @@
 args:
   path: /srv/x
   mode: "0600"
-blocked: "`deploy` may not change the permissions of /srv/x, which is owned by `root`"
+blocked: "`deploy` cannot change the permissions of /srv/x, which is owned by `root`"
 reply: |
   me 1000:1000:deploy:deploy
   owner :

@@ -1,7 +1,7 @@
 args:
   path: /srv/app
   state: directory
-blocked: "`deploy` may not write to /srv"
+blocked: "`deploy` has no write permission on /srv"
 reply: |
   me 1000:1000:deploy:deploy
   owner :

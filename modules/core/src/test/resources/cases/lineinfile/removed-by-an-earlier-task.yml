@@ -12,4 +12,4 @@ reply: |
   text YQpiCg==
   above folder yes L2V0Yw==
   end
-blocked: 'there is no file /etc/app.conf (for now)'
+blocked: 'no such file: /etc/app.conf (for now)'

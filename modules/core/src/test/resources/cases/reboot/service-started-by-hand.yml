@@ -18,4 +18,4 @@ undo: steps
 acts:
   - kind: INTERRUPT
     subject: host
-    description: "reboot; not enabled, so stopped afterwards: app.service"
+    description: "reboot; these services are not enabled and will not start at boot: app.service"

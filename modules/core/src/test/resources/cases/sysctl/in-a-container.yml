@@ -3,4 +3,4 @@ reply: |
   me=0
   path=/etc/sysctl.conf
   live=60
-blocked: "the host may not set vm.swappiness: it is read-only, as is usual in a container"
+blocked: "cannot set vm.swappiness: the parameter is read-only, which is typical in containers"

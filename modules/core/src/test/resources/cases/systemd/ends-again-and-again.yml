@@ -20,4 +20,4 @@ reply: |
   ended=exited 3
   note=aa pp
   print=pp
-blocked: "app.service does not stay up: systemd has restarted it 57 times; its main process exited with status 3 (for now)"
+blocked: "app.service is in a restart loop: systemd has restarted it 57 times; its main process exited with status 3 (for now)"

@@ -4,4 +4,4 @@ reply: |
   ActiveState=inactive
   UnitFileState=
   MainPID=0
-blocked: the host has no unit app.service that systemd can load (not-found) (for now)
+blocked: systemd cannot load the unit app.service (not-found) (for now)

@@ -17,4 +17,4 @@ reply: |
   file:/etc/systemd/system/app.service=2023-11-14 22:13:20.000000000 +0000
   file:/usr/bin/app=2023-11-14 22:13:20.000000000 +0000
   exe=hidden
-blocked: the task's user may not see which binary app.service runs
+blocked: the task's user is not permitted to inspect which binary app.service runs

@@ -3,7 +3,7 @@ args:
   dest: /srv/app.conf
   group: ghosts
 content: a
-blocked: there is no group `ghosts` on the host (for now)
+blocked: group `ghosts` does not exist on the host (for now)
 reply: |
   me 0:0:root:root
   owner :

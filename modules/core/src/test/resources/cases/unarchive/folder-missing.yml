@@ -10,4 +10,4 @@ reply: |
   there 
   links
   0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
-blocked: 'there is no directory /opt (for now)'
+blocked: 'no such directory: /opt (for now)'

@@ -5,4 +5,4 @@ status: 2
 err: |
   tar: /srv/app.tar.gz: Cannot open: No such file or directory
   tar: Error is not recoverable: exiting now
-blocked: there is no archive /srv/app.tar.gz (for now)
+blocked: "archive not found: /srv/app.tar.gz (for now)"

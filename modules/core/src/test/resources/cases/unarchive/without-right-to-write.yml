@@ -9,4 +9,4 @@ reply: |
   there 
   links
   0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
-blocked: 'the task''s user may not write to /opt'
+blocked: 'the task''s user has no write permission on /opt'

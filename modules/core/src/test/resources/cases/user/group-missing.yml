@@ -3,4 +3,4 @@ reply: |
   me=0
   passwd=
   missing:ghosts=
-blocked: there is no group ghosts on the host (for now)
+blocked: missing group ghosts on the host (for now)

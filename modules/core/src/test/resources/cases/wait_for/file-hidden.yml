@@ -2,4 +2,4 @@ args:
   path: /root/ready
 reply: |
   stamp=hidden
-fails: "the task's user may not access /root/ready: permission denied"
+fails: "the task's user is not permitted to access /root/ready: permission denied"

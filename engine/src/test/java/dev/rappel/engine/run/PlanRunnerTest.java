@@ -275,7 +275,7 @@ final class PlanRunnerTest {
             """);
         assertThat(end.failure().orElseThrow().help())
                 .endsWith("\nto go on: run this playbook again")
-                .doesNotContain("run it again");
+                .doesNotContain("run the playbook again");
     }
 
     @Test

@@ -123,12 +123,12 @@ final class RecordedRunTest {
                         .failure(ZoneOffset.UTC)
                         .orElseThrow()
                         .why())
-                .startsWith("it was killed");
+                .startsWith("the process was killed");
         assertThat(with("\"event\":\"stopping\"")
                         .failure(ZoneOffset.UTC)
                         .orElseThrow()
                         .why())
-                .startsWith("it was killed while stopping");
+                .startsWith("the process was killed during shutdown");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class RollbackTest {
         Event.RunEnded end = trial.run(tasks("plain", "fails").replace("  tasks:", ADVICE));
         assertThat(end.failure().orElseThrow().help())
                 .endsWith("\ncall the night shift")
-                .doesNotContain("run it again");
+                .doesNotContain("run the playbook again");
     }
 
     @Test
@@ -134,11 +134,11 @@ final class RollbackTest {
         assertThat(failure.what()).contains("lost the connection to h1 during", "keep");
         assertThat(failure.why())
                 .contains("h1 does not answer")
-                .contains("the interrupted command was stopped there")
+                .contains("the interrupted command was killed")
                 .contains("may be partially applied");
         assertThat(failure.help())
                 .as("there is nothing to look for where all was taken back")
-                .isEqualTo("once that is fixed, run it again: it continues with this host");
+                .isEqualTo("after fixing the cause, run the playbook again to continue with this host");
         assertThat(trial.hosts.done()).containsExactly("h1 put a=new", "h1 end what runs", "h1 drop b", "h1 drop a");
         assertThat(trial.hosts.of("h1")).isEmpty();
     }
@@ -147,7 +147,7 @@ final class RollbackTest {
     void an_interrupted_irreversible_change_counts_as_failed() throws Exception {
         Event.RunEnded end = trial.run(tasks("plain", "lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
-        assertThat(end.failure().orElseThrow().help()).startsWith("check what keep may have left on h1; ");
+        assertThat(end.failure().orElseThrow().help()).startsWith("check for partial changes from keep on h1; ");
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PUT_BACK);
         assertThat(trial.hosts.done()).containsExactly("h1 put a=new", "h1 end what runs", "h1 drop a");
     }
@@ -244,7 +244,8 @@ final class RollbackTest {
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(end.failure().orElseThrow().what()).contains("cannot write the journal");
         assertThat(trial.hosts.of("h1")).isEmpty();
-        assertThat(trial.all(Event.Message.class).getFirst().text()).contains("this rollback is not in the journal");
+        assertThat(trial.all(Event.Message.class).getFirst().text())
+                .contains("rollback could not be recorded in the journal");
     }
 
     @Test

@@ -210,7 +210,7 @@ final class RollingTest {
         Event.RunEnded end = trial.run(roll("serial: 1, soak: 1m", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
         assertThat(end.failure().orElseThrow().what())
-                .contains("h1 was changed successfully, but now it refuses logins");
+                .contains("h1 was changed successfully, but it now refuses SSH logins");
         assertThat(end.failure().orElseThrow().why()).isEqualTo("h1 refuses the key");
         assertThat(trial.pauses).hasSize(1);
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
@@ -251,7 +251,7 @@ final class RollingTest {
               tasks:
                 - keep: {key: b, value: one}
             """);
-        assertThat(end.failure().orElseThrow().what()).contains("h3: cannot evaluate the order of hosts");
+        assertThat(end.failure().orElseThrow().what()).contains("h3: cannot evaluate the host order");
         assertThat(end.failure().orElseThrow().help()).contains("read_only: true");
         assertThat(trial.hosts.done()).endsWith("h1 put b=one");
     }

@@ -214,7 +214,7 @@ final class TemplateTest {
                 .isInstanceOfSatisfying(
                         EvaluationResult.Failed.class,
                         failed -> assertThat(failed.diagnostic().helps())
-                                .containsExactly("check for that first: `when: \"!anything.skipped\"`"));
+                                .containsExactly("add a condition: `when: \"!anything.skipped\"`"));
     }
 
     @Test

@@ -47,7 +47,7 @@ final class ClusterSpecTest {
     @ValueSource(strings = {"name", "data-dir", "initial-cluster", "config-file", "key-file"})
     void options_that_the_lab_must_know_are_its_own(String flag) throws Exception {
         ClusterSpec spec = ClusterSpec.of(1, V3_7);
-        assertThat(usage(() -> spec.flag(flag, "x")).why()).contains("the lab sets it");
+        assertThat(usage(() -> spec.flag(flag, "x")).why()).contains("managed by the lab");
     }
 
     private static Failure usage(ThrowingCallable call) {

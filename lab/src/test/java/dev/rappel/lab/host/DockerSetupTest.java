@@ -153,6 +153,6 @@ final class DockerSetupTest {
         machine.programs.add("docker");
         machine.root = false;
         machine.silence = "permission denied while trying to connect to the Docker daemon socket";
-        refused(machine, "this user may not use Docker", "docker group");
+        refused(machine, "permission to use Docker", "docker group");
     }
 }

@@ -35,8 +35,8 @@ final class LoadSpecTest {
                 LoadSpec.of(
                         List.of(GOOD.endpoints().getFirst(), GOOD.endpoints().getFirst())),
                 "listed twice");
-        refused(LoadSpec.of(List.of(URI.create("127.0.0.1"))), "is not an endpoint");
-        refused(LoadSpec.of(List.of(URI.create("tcp://127.0.0.1:1"))), "is not an endpoint");
+        refused(LoadSpec.of(List.of(URI.create("127.0.0.1"))), "is not a valid endpoint");
+        refused(LoadSpec.of(List.of(URI.create("tcp://127.0.0.1:1"))), "is not a valid endpoint");
         refused(SECURE, "requires TLS");
         refused(GOOD.tls(TLS), "is not https");
         refused(GOOD.threads(0, 1), "writers: 0 is too low");

@@ -137,7 +137,7 @@ final class HttpDownloadTest {
 
     @Test
     void a_missing_release_is_told_from_a_server_in_trouble() {
-        assertThat(store.answers()).contains("it has no " + ID.archiveName() + " (HTTP 404)");
+        assertThat(store.answers()).contains(ID.archiveName() + " was not found (HTTP 404)");
 
         server.status(SUMS, 503);
         assertThat(store.answers()).contains(server.host() + " returned HTTP 503");

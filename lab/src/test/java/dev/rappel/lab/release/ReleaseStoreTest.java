@@ -175,7 +175,7 @@ final class ReleaseStoreTest {
             assertThat(failure.what()).isEqualTo("timed out waiting for " + ID);
             assertThat(failure.why()).contains("process " + other.pid());
             assertThat(store.told)
-                    .contains("another rappel (process %d) is fetching it; waiting".formatted(other.pid()));
+                    .contains("another rappel (process %d) is fetching this release; waiting".formatted(other.pid()));
 
             // Killed, it holds nothing any more, and what it left is removed.
             other.destroyForcibly().waitFor();

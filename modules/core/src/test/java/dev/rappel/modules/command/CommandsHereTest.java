@@ -96,7 +96,7 @@ class CommandsHereTest {
     void a_command_that_does_not_make_what_it_should_is_told_off() {
         ModuleCall<CommandArguments> call = call("{cmd: 'true', creates: HERE/never}");
         assertThatThrownBy(() -> Rounds.run(host, command, call))
-                .hasMessageContaining("`creates` shows that it is still needed");
+                .hasMessageContaining("`creates` is still not satisfied");
     }
 
     /**

@@ -539,7 +539,7 @@ class FilesHereTest {
         PathState now = Rounds.observe(host, copy, call);
         assertThat(copy.diff(now, call))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class, b -> assertThat(b.why()).startsWith("there is no directory "));
+                        Change.Blocked.class, b -> assertThat(b.why()).startsWith("no such directory: "));
         ModuleCall<FileArguments> folders = path("x/y", FileArguments.State.DIRECTORY, Optional.empty(), "");
         var made = (Change.Some<PathState>) Rounds.diff(host, file, folders);
         PathState then = copy.predict(now, call, made.acts());
@@ -611,7 +611,7 @@ class FilesHereTest {
         Map<String, Value> root = Map.of("rappel_id", new Value.Text("uid=0(root) gid=0(root)"));
         assertThat(copy.diff(seen(call, lsattr, root), call))
                 .isEqualTo(new Change.Blocked<>(
-                        "/proc/sys/kernel/ostype is immutable: not even root may change it",
+                        "/proc/sys/kernel/ostype has the immutable attribute and cannot be changed, even by root",
                         "to allow the change, run `chattr -i" + " /proc/sys/kernel/ostype` on the host",
                         Change.Lifted.BY_PROGRAMS));
     }

@@ -152,7 +152,7 @@ class PackagesHereTest {
 
     @Test
     void a_name_that_is_empty_is_a_mistake() {
-        assertThatThrownBy(() -> call("{name: ['']}")).hasStackTraceContaining("lists no package");
+        assertThatThrownBy(() -> call("{name: ['']}")).hasStackTraceContaining("at least one package");
     }
 
     @Test

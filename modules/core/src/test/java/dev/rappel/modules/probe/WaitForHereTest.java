@@ -121,7 +121,7 @@ class WaitForHereTest {
         var round = Rounds.run(host, module, file(ready, WaitForArguments.State.PRESENT, "", 20));
         assertThat(round.acts()).allMatch(a -> a.kind() == Act.Kind.CHECK);
         assertThat(round.result().fields().get("state")).isEqualTo(new Value.Text("present"));
-        assertThat(host.said).containsExactly("waiting until " + ready + " exists (0/20s): it does not exist");
+        assertThat(host.said).containsExactly("waiting until " + ready + " exists (0/20s): the path does not exist");
         assertThat(host.pauses).allMatch(p -> p.toMillis() <= 50);
     }
 
@@ -133,7 +133,7 @@ class WaitForHereTest {
         var call = file(version, WaitForArguments.State.STARTED, "^2\\.0\\.0$", 20);
         assertThat(description(Rounds.diff(host, module, call))).isEqualTo("matches `^2\\.0\\.0$`");
         Rounds.run(host, module, call);
-        assertThat(host.said.getFirst()).endsWith("it exists with 6 characters, and does not match");
+        assertThat(host.said.getFirst()).endsWith("6 characters and does not match the pattern");
     }
 
     @Test
@@ -172,8 +172,8 @@ class WaitForHereTest {
         Failure failure = fails(file(never, WaitForArguments.State.STARTED, "", 1));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
         assertThat(failure.what()).isEqualTo("timed out after 1s waiting until " + never + " exists");
-        assertThat(failure.why()).isEqualTo("it does not exist");
-        assertThat(failure.help()).contains("raise `timeout`");
+        assertThat(failure.why()).isEqualTo("the path does not exist");
+        assertThat(failure.help()).contains("increase `timeout`");
     }
 
     @Test
@@ -188,7 +188,7 @@ class WaitForHereTest {
         var call = port(port, WaitForArguments.State.STARTED, "", 20);
         assertThat(description(Rounds.diff(host, module, call))).isEqualTo("accepts connections");
         Rounds.run(host, module, call);
-        assertThat(host.said.getFirst()).contains("it accepts no connection: Connection refused");
+        assertThat(host.said.getFirst()).contains("cannot connect: Connection refused");
         assertThat(Rounds.diff(host, module, call)).isInstanceOf(Change.None.class);
         var closed = port(port, WaitForArguments.State.STOPPED, "", 20);
         assertThat(description(Rounds.diff(host, module, closed))).isEqualTo("accepts no connections");
@@ -213,11 +213,11 @@ class WaitForHereTest {
             var right = port(port, WaitForArguments.State.STARTED, "^220 ", 5);
             assertThat(Rounds.diff(host, module, right)).isInstanceOf(Change.None.class);
             Failure wrong = fails(port(port, WaitForArguments.State.STARTED, "^SSH", 1));
-            assertThat(wrong.why()).isEqualTo("it sent \"220 mail\" and then nothing more");
+            assertThat(wrong.why()).contains("sent \"220 mail\"", "no further data");
         }
         try (ServerSocket silent = listen(0)) {
             Failure failure = fails(port(silent.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
-            assertThat(failure.why()).isEqualTo("it accepts connections but sends nothing");
+            assertThat(failure.why()).contains("accepts connections", "sends no data");
         }
     }
 

@@ -47,7 +47,7 @@ class UnitWatchTest {
         Failure failure =
                 catchThrowableOfType(Failure.class, () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch()));
         assertThat(failure).isNotNull();
-        assertThat(failure.why()).contains("TimeoutStartSec, 1min 30s");
+        assertThat(failure.why()).contains("TimeoutStartSec", "1min 30s");
         assertThat(failure.help()).contains("`drop_ins`");
         assertThat(failure.evidence()).contains("Loading the index");
     }

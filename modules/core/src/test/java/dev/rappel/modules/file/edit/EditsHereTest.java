@@ -103,7 +103,7 @@ class EditsHereTest {
         for (String yaml : List.of("line: j=3, regexp: ^k", "line: '\\1x', regexp: '^(.*)$', backrefs: true")) {
             assertThat(Rounds.diff(host, lineinfile, line(yaml)))
                     .isInstanceOfSatisfying(
-                            Change.Blocked.class, b -> assertThat(b.why()).startsWith("each run would change"));
+                            Change.Blocked.class, b -> assertThat(b.why()).startsWith("the edit is not idempotent"));
         }
     }
 

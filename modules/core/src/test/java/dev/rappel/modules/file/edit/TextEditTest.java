@@ -102,8 +102,8 @@ class TextEditTest {
             delimiter = '|',
             value = {
                 "regexp: a                      | needs `line`",
-                "line: a, regexp: '(a'          | `regexp` is not a regular expression: unclosed group",
-                "line: '\\2', regexp: (a), backrefs: true | the group `2`, which `regexp` does not have",
+                "line: a, regexp: '(a'          | `regexp` is not a valid regular expression: unclosed group",
+                "line: '\\2', regexp: (a), backrefs: true | the group `2`, which is not defined in `regexp`",
                 "line: '\\g<n>', regexp: (a), backrefs: true | the group `n`, which",
                 "line: a, backrefs: true        | `backrefs` needs `regexp`",
                 "line: \"a\\nb\"                   | use `blockinfile`",

@@ -194,7 +194,7 @@ final class RenewalPlanTest {
                 .isEqualTo(file("", authority).sha256());
 
         more = "--initial-cluster a=x,b=x,c=x,d=x,e=x";
-        assertThat(problems(false)).contains("the play has 2 of 5");
+        assertThat(problems(false)).contains("only 2 of 5");
     }
 
     @Test

@@ -237,7 +237,7 @@ final class QuorumGuardTest {
         assertThat(helpForAlarm(cluster(3, 2), damage)).startsWith(replace);
         assertThat(helpForAlarm(lowering(), damage))
                 .startsWith("cancel the downgrade first: etcdctl downgrade cancel; then " + replace)
-                .endsWith("only then etcdctl alarm disarm");
+                .endsWith("only then run etcdctl alarm disarm");
     }
 
     private static String helpForAlarm(ClusterState state, MemberAlarm alarm) {

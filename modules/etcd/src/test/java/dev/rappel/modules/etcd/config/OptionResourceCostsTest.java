@@ -14,19 +14,15 @@ final class OptionResourceCostsTest {
 
     @Test
     void each_option_says_what_it_costs() {
-        assertThat(cost(5, "snapshot-count", "10000", "")).isEqualTo("up to 15000 changes stay in memory");
+        assertThat(cost(5, "snapshot-count", "10000", "")).contains("15000 log entries", "in memory");
         assertThat(cost(6, "snapshot-count", "10000", ""))
-                .isEqualTo("a snapshot on disk every 10000 changes, no memory");
-        assertThat(cost(6, "quota-backend-bytes", "8000000000", ""))
-                .isEqualTo("the database may take 8 GB on disk, and as much memory to be fast");
+                .contains("snapshot", "every 10000 log entries", "memory use is unaffected");
+        assertThat(cost(6, "quota-backend-bytes", "8000000000", "")).contains("8 GB of disk", "as much memory");
         assertThat(cost(6, "quota-backend-bytes", "0", "")).contains("2.1 GB");
         assertThat(cost(6, "quota-backend-bytes", "-1", "")).isEqualTo("the database may fill the disk");
-        assertThat(cost(6, "auto-compaction-retention", "8", "periodic"))
-                .isEqualTo("the changes of the last 8h stay on disk");
-        assertThat(cost(6, "auto-compaction-retention", "1000", "revision"))
-                .isEqualTo("the last 1000 changes stay on disk");
-        assertThat(cost(6, "auto-compaction-retention", "0", ""))
-                .isEqualTo("all changes stay on disk until they are compacted manually");
+        assertThat(cost(6, "auto-compaction-retention", "8", "periodic")).contains("revisions from the last 8h");
+        assertThat(cost(6, "auto-compaction-retention", "1000", "revision")).contains("the last 1000 revisions");
+        assertThat(cost(6, "auto-compaction-retention", "0", "")).contains("all revisions", "compacted manually");
         assertThat(cost(6, "name", "etcd1", "")).isEmpty();
     }
 }

@@ -80,7 +80,7 @@ final class ArrivalAt34Test {
                 });
         assertThat(DataComparison.differences(CLUSTER, Trace34.HOSTS.subList(0, 2), hashes.subList(0, 2), 21))
                 .singleElement()
-                .satisfies(f -> assertThat(f.help()).startsWith("find out which member is right"));
+                .satisfies(f -> assertThat(f.help()).startsWith("determine which member has the correct data"));
     }
 
     private static String missing(Moment moment) {

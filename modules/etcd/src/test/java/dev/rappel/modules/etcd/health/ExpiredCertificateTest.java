@@ -104,7 +104,7 @@ final class ExpiredCertificateTest {
 
     @Test
     void where_the_member_itself_tells_whom_to_trust_its_date_counts_all_the_same() throws Exception {
-        assertThat(health(1, Optional.empty())).contains("member.pem expired on", "renew it");
+        assertThat(health(1, Optional.empty())).contains("member.pem expired on", "renew the certificate");
     }
 
     @Test

@@ -104,7 +104,8 @@ final class LivingClusterTest {
         assertThat(HealthModule.findings(others, health(true))).isEmpty();
         List<ClusterProblem> found = HealthModule.findings(others, health(false));
         assertThat(ClusterProblem.seen(found)).contains("not on any host of this play");
-        assertThat(ClusterProblem.help(found)).contains("permanently lost: etcd-replace-member.yml -e etcd_remove=");
+        assertThat(ClusterProblem.help(found))
+                .contains("permanently lost, run etcd-replace-member.yml -e etcd_remove=");
     }
 
     @Test

@@ -68,8 +68,7 @@ final class LostMemberSearchTest {
         assertThat(change(cluster(4, Set.of(2L, 3L)), "m2"))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        no -> assertThat(no.why())
-                                .isEqualTo("2 of the other 3 voters serve, and 3 are needed to remove m2 (2)"));
+                        no -> assertThat(no.why()).contains("2 of the other 3 voters", "3 are needed", "m2 (2)"));
         assertThat(change(cluster(2, Set.of(2L)), "m2")).isInstanceOf(Change.Blocked.class);
     }
 

@@ -140,7 +140,7 @@ final class PreflightChecksTest {
         flags = " --force-new-cluster";
         assertThat(to("3.6.14")).hasSize(3).first().satisfies(f -> {
             assertThat(f.seen()).contains("--force-new-cluster", "/etc/systemd/system/etcd.service");
-            assertThat(f.help()).startsWith("remove it");
+            assertThat(f.help()).startsWith("remove the option");
         });
         flags = " --force-new-cluster=false";
         assertThat(to("3.6.14")).isEmpty();
@@ -198,9 +198,9 @@ final class PreflightChecksTest {
         versions.replaceAll(_ -> "3.4.45");
         assertThat(to("3.5")).isEmpty();
         account = AuthStatus.ON;
-        assertThat(ClusterProblem.seen(to("3.5"))).contains("authentication is on");
+        assertThat(ClusterProblem.seen(to("3.5"))).contains("authentication is enabled");
         versions.replaceAll(_ -> "3.5.31");
-        assertThat(ClusterProblem.help(to("3.6"))).contains("bring it to 3.5.32 or newer first");
+        assertThat(ClusterProblem.help(to("3.6"))).contains("upgrade the member to 3.5.32 or newer first");
     }
 
     @Test
@@ -241,7 +241,7 @@ final class PreflightChecksTest {
     void to_3_4_authentication_must_be_off_and_known_to_be() {
         versions.replaceAll(_ -> "3.5.33");
         account = AuthStatus.ON;
-        assertThat(ClusterProblem.seen(to("3.4.45"))).contains("authentication is on");
+        assertThat(ClusterProblem.seen(to("3.4.45"))).contains("authentication is enabled");
         account = AuthStatus.UNKNOWN;
         assertThat(ClusterProblem.seen(to("3.4.45"))).contains("cannot determine");
         versions.replaceAll(_ -> "3.7.1");
@@ -283,7 +283,7 @@ final class PreflightChecksTest {
     @Test
     void a_cluster_of_two_cannot_be_rolled_and_one_of_one_can() {
         size = 2;
-        assertThat(ClusterProblem.seen(to("3.6.14"))).contains("it has two voters");
+        assertThat(ClusterProblem.seen(to("3.6.14"))).contains("both of its two voters");
         size = 1;
         assertThat(to("3.6.14")).isEmpty();
     }
@@ -317,7 +317,7 @@ final class PreflightChecksTest {
                 .contains("h1: etcd.service has Type=forking")
                 .contains("h1: its architecture is x86_64, but the release is for aarch64")
                 .contains("h1: only 1 MiB free at /data")
-                .contains("h3: its clock is about 90 s ahead of the others");
+                .contains("h3: its clock is about 90 s ahead of the other hosts");
         assertThat(told.lines().skip(1)).allMatch(line -> line.matches("\\d+\\. .*"));
         assertThat(ProblemsText.help(found)).contains("synchronize the clocks");
     }

@@ -81,7 +81,7 @@ final class QuorumProbeTest {
         assertThat(verdict())
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
-                        denied -> assertThat(denied.why()).contains("may still serve", "too many requests"));
+                        denied -> assertThat(denied.why()).contains("may still be serving", "too many requests"));
         member.refusal = Status.UNAVAILABLE.withDescription("etcdserver: leader changed");
         assertThat(verdict()).isInstanceOf(GuardVerdict.Denied.class);
     }

@@ -36,11 +36,11 @@ final class BottleneckTextTest {
         assertThat(verdict(0.2, 190, "0.008", 0)).isEqualTo("the network is slow: a round trip takes 200 ms");
         assertThat(verdict(0.001, 1, "0.128", 900))
                 .isEqualTo("the disk of etcd1 is slow: 1 % of the writes to the log take more than 64 ms\n"
-                        + "longer timers do not fix a slow disk");
+                        + "longer timeouts do not fix a slow disk");
         assertThat(verdict(0.001, 1, "0.008", 900))
-                .isEqualTo("etcd1 is busy: it sends 450 heartbeats an hour late\n"
-                        + "longer timers only hide a busy machine");
+                .isEqualTo("etcd1 is overloaded: 450 late heartbeats per hour\n"
+                        + "longer timeouts only mask an overloaded host");
         assertThat(verdict(0.2, 1, "0.008", 0))
-                .startsWith("members are busy: they answer after 200 ms, packets take 1.0 ms");
+                .contains("members are overloaded", "respond in 200 ms", "round trip is 1.0 ms");
     }
 }

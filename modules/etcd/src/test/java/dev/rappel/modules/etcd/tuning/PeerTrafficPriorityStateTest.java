@@ -34,7 +34,8 @@ final class PeerTrafficPriorityStateTest {
         assertThat(refusal("tc=/sbin/tc", "queue=eth0 qdisc fq 8001: root refcnt 2 "))
                 .contains("another tool manages the queues of eth0: qdisc fq 8001: root refcnt 2");
         assertThat(refusal("tc=/sbin/tc", "queue=vlan7 ", "below=vlan7 eth0"))
-                .contains("vlan7 leads to the peers, but its packets queue on the underlying eth0");
+                .hasValueSatisfying(
+                        why -> assertThat(why).contains("routed through vlan7", "underlying interface eth0"));
         assertThat(refusal("tc=", "queue=eth0 ")).isPresent();
     }
 

@@ -47,6 +47,6 @@ final class ArchiveVersionReaderTest {
         assertThatThrownBy(() -> taken("3.6.14", "etcd-v3.6.17-linux-amd64/"))
                 .hasMessageContaining("is etcd 3.6.17, but 3.6.14 was requested")
                 .satisfies(e -> assertThat(((Failure) e).help()).contains("-e etcd_target=3.6.17"));
-        assertThatThrownBy(() -> taken("3.6", "bin/etcd")).hasMessageContaining("patch release");
+        assertThatThrownBy(() -> taken("3.6", "bin/etcd")).hasMessageContaining("patch version");
     }
 }

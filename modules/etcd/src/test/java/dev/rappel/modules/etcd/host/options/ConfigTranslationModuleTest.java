@@ -40,7 +40,7 @@ final class ConfigTranslationModuleTest {
                 .isInstanceOfSatisfying(
                         Change.Some.class,
                         some -> assertThat(some.acts().toString())
-                                .contains("restored as it was for etcd 3.5", "raft-read-timeout"));
+                                .contains("restored from the backup for etcd 3.5", "raft-read-timeout"));
         assertThat(change(false, TestMember.unit(BEFORE), past)).isInstanceOf(Change.None.class);
     }
 

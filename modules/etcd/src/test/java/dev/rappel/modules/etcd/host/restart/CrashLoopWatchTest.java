@@ -49,7 +49,7 @@ final class CrashLoopWatchTest {
             host.programs(JOURNAL + "\nsystemctl() { echo SubState=failed; echo Job=; }");
             assertThatExceptionOfType(Failure.class)
                     .isThrownBy(() -> watch.check(host))
-                    .satisfies(failure -> assertThat(failure.why()).contains("does not restart it", "no such device"));
+                    .satisfies(failure -> assertThat(failure.why()).contains("will not restart it", "no such device"));
         }
     }
 

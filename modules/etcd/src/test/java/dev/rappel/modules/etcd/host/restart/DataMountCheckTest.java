@@ -28,7 +28,7 @@ final class DataMountCheckTest {
     @Test
     void data_in_memory_is_refused_whatever_the_operator_assumes() throws Exception {
         assertThat(DataMountCheck.problem(new LocalHost(), TestMember.of("data - 0 20480 open /dev/shm"), true))
-                .hasValueSatisfying(loss -> assertThat(loss.what()).contains("in memory (/dev/shm)", "gone after"));
+                .hasValueSatisfying(loss -> assertThat(loss.what()).contains("in memory (/dev/shm)", "lost on reboot"));
         assertThat(DataMountCheck.problem(
                         new LocalHost(), TestMember.of("data - 0 0 - /dev/shm", "data - 0 1 open /etc"), false))
                 .isEmpty();
@@ -48,7 +48,8 @@ final class DataMountCheckTest {
 
     @Test
     void a_pending_mount_would_hide_the_data() throws Exception {
-        assertThat(problem(Path.of("/"), data.toString(), "defaults", false)).contains("mounts " + data + " over it");
+        assertThat(problem(Path.of("/"), data.toString(), "defaults", false))
+                .contains("entry for " + data, "would hide the data");
     }
 
     /** The data is on {@code mounted}, and fstab has one entry. */

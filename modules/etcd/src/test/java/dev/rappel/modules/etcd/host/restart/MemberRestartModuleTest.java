@@ -84,7 +84,8 @@ final class MemberRestartModuleTest {
             String place = told[told.length - 1].replaceFirst(".* ", "");
             assertThat(change("inactive", "program etcd 00 3.7.1 - /bin/etcd", told[0], told[told.length - 1]))
                     .isInstanceOfSatisfying(
-                            Change.Blocked.class, b -> assertThat(b.why()).contains("removes all others", place));
+                            Change.Blocked.class,
+                            b -> assertThat(b.why()).contains("removes all other members", place));
         }
     }
 
@@ -156,8 +157,7 @@ final class MemberRestartModuleTest {
                 TestMember.text("unit", "/u", "[Service]\nExecStart=/bin/etcd\nEnvironment=ETCD_DATA_DIR=/new\n"));
         assertThat(change("active", told))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("data is in /old", "without it, in /new"));
+                        Change.Blocked.class, b -> assertThat(b.why()).contains("data is in /old", "would use /new"));
         told[8] = "data - 0 20480 open /new"; // the same folder by a link
         assertThat(change("active", told)).isInstanceOf(Change.Some.class);
     }

@@ -38,7 +38,7 @@ final class RevocationListCheckTest {
         assertThat(problem(pem, 5)).isEmpty();
         assertThat(problem(der, 5)).isEmpty();
         assertThat(problem(der, 7)).isEmpty();
-        assertThat(problem(pem, 6)).contains("peer-crl-file /crl is PEM", "only as DER");
+        assertThat(problem(pem, 6)).contains("peer-crl-file /crl is in PEM format", "only DER");
         assertThat(problem(new byte[0], 5)).contains("is not a CRL");
     }
 

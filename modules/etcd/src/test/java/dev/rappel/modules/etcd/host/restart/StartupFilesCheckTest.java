@@ -47,10 +47,10 @@ final class StartupFilesCheckTest {
         String own = " --peer-cert-file=peer.pem --peer-key-file=peer.key";
         assertThat(findings(folder, own))
                 .singleElement()
-                .satisfies(why -> assertThat(why).contains("peer.key is not the key of"));
+                .satisfies(why -> assertThat(why).contains("peer.key does not match the certificate"));
         assertThat(findings(folder, own.replace("peer-", "")))
                 .singleElement()
-                .satisfies(why -> assertThat(why).contains("peer.key is not the key of"));
+                .satisfies(why -> assertThat(why).contains("peer.key does not match the certificate"));
         Files.writeString(folder.resolve("peer.key"), good.key());
         assertThat(findings(folder, own)).isEmpty();
         assertThat(findings(folder, own + " --peer-trusted-ca-file=ca.pem"))
@@ -74,7 +74,7 @@ final class StartupFilesCheckTest {
                                 + " --peer-client-key-file=call.key"))
                 .satisfiesExactly(
                         date -> assertThat(date).contains("call.pem expired on"),
-                        key -> assertThat(key).contains("call.key is not the key of"));
+                        key -> assertThat(key).contains("call.key does not match the certificate"));
     }
 
     @Test
@@ -147,8 +147,7 @@ final class StartupFilesCheckTest {
             assertThat(findings(host, folder, " --data-dir=data --wal-dir=fast"))
                     .singleElement()
                     .satisfies(why -> assertThat(why)
-                            .contains(
-                                    "WAL is in " + folder + "/data/member/wal", "without it, in " + folder + "/fast"));
+                            .contains("WAL is in " + folder + "/data/member/wal", "would use " + folder + "/fast"));
             assertThat(findings(host, folder, " --data-dir=data --wal-dir=link"))
                     .isEmpty();
             Files.writeString(folder.resolve("etcd.yml"), "data-dir: data\nwal-dir: null\n");
