@@ -1,4 +1,4 @@
-# The run by which the cache of classes is made. It finds nothing to change.
+# The training run for the AOT cache. The first play finds nothing to change.
 - name: Startup training
   hosts: all
   vars: {words: [one, two]}
@@ -11,3 +11,12 @@
     - command: {cmd: "touch {{folder}}/copy", creates: "{{folder}}/copy"}
     - assert: {that: ["words[0] == 'one'"]}
     - debug: {msg: "{{folder}}"}
+
+# These changes need no backup, so they leave nothing outside the temporary directory.
+- name: Rolling change
+  hosts: all
+  strategy: {serial: 1}
+  tasks:
+    - file: {path: "{{folder}}/{{inventory_hostname}}", state: directory}
+    - copy: {dest: "{{folder}}/{{inventory_hostname}}/new", content: "new\n"}
+    - command: {cmd: "touch {{folder}}/{{inventory_hostname}}/done", creates: "{{folder}}/{{inventory_hostname}}/done"}
