@@ -32,7 +32,9 @@
     <tags>smoke</tags>
     <unit.excludedTags>jazzer,slow</unit.excludedTags>
     <test.timeout>15m</test.timeout>
-    <e2e.forks>1</e2e.forks>
+    <!-- Test JVMs are short-lived, so the optimizing compiler would only take CPU time from the tests. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm>
+    <lab.forks>1</lab.forks>
     <!-- -DskipTests skips all tests, -DskipUTs the unit tests, -DskipITs the integration tests. -->
     <skipTests>false</skipTests>
     <skipUTs>${skipTests}</skipUTs>
@@ -381,7 +383,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>${test.jvm}</argLine>
             <skipTests>${skipUTs}</skipTests>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
@@ -418,7 +420,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>${test.jvm}</argLine>
             <groups>${tags}</groups>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
@@ -510,7 +512,7 @@
       <id>full</id>
       <properties>
         <tags>!slow</tags>
-        <e2e.forks>2</e2e.forks>
+        <lab.forks>2</lab.forks>
       </properties>
     </profile>
     <profile>

@@ -49,7 +49,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>${e2e.forks}</forkCount>
+          <forkCount>${lab.forks}</forkCount>
           <systemPropertyVariables>
             <lab.fork>$${surefire.forkNumber}</lab.fork>
           </systemPropertyVariables>
