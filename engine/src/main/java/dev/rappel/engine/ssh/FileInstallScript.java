@@ -57,8 +57,8 @@ final class FileInstallScript {
         # $1 what brings the bytes to $part.
         place() {
           folder=${target%/*}
-          [ -d "${folder:-/}" ] || fail "there is no folder ${folder:-/}"
-          [ ! -d "$target" ] || fail "$target is a folder"
+          [ -d "${folder:-/}" ] || fail "no such directory: ${folder:-/}"
+          [ ! -d "$target" ] || fail "$target is a directory"
           umask 077
           # A folder of our own, on the same file system: programs that take all files of $folder
           # pass it over, and the file may be put under two names of the machine at once.

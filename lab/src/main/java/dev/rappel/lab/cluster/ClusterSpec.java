@@ -77,7 +77,7 @@ public record ClusterSpec(
                     .why(
                             members < 1 || members > 5
                                     ? "the lab supports clusters of 1, 3 or 5 members"
-                                    : "an even number of members does not improve fault tolerance")
+                                    : "an even-sized cluster tolerates no more failures than the odd size below it")
                     .help("use --members 1, 3 or 5");
         }
         return new ClusterSpec(

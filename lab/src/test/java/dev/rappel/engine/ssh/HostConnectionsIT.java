@@ -406,7 +406,7 @@ final class HostConnectionsIT {
     void a_file_that_cannot_be_put_says_why() throws Exception {
         assertThat(failure(() -> links.to("plain", ROOT).upload(upload("y", "/nix/file")))
                         .why())
-                .isEqualTo("there is no folder /nix");
+                .isEqualTo("no such directory: /nix");
         assertThat(failure(() -> links.to("plain", RunAs.LOGIN).upload(upload("y", "/etc/file")))
                         .why())
                 .contains("Permission denied");

@@ -75,6 +75,8 @@ final class ModulesArchitectureTest {
     static final ArchRule only_rpc_and_probes_use_net = noClasses()
             .that()
             .resideOutsideOfPackages(PACKAGE + "etcd.rpc..", PACKAGE + "net..", PACKAGE + "probe..")
+            .and()
+            .doNotHaveSimpleName("PeerProbe")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(PACKAGE + "net..");

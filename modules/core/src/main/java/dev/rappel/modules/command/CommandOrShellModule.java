@@ -277,7 +277,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
 
     @Override
     public Undo undo(CommandState before, ModuleCall<A> call, Change.Some<CommandState> change) {
-        return new Undo.Impossible("the effects of a command are unknown, so it cannot be rolled back");
+        return new Undo.Impossible("the effects of a command are unknown");
     }
 
     @Override

@@ -140,9 +140,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     public Undo undo(UriResult before, ModuleCall<UriArguments> call, Change.Some<UriResult> change) {
         return call.args().isReadOnly()
                 ? new Undo.Nothing()
-                : new Undo.Impossible("the effects of a "
-                        + call.args().method()
-                        + " request are unknown, so it cannot be rolled back");
+                : new Undo.Impossible("the effects of a " + call.args().method() + " request are unknown");
     }
 
     @Override

@@ -47,7 +47,7 @@ final class RestoreNotices {
         add(
                 "data loss",
                 snapshot.time()
-                        .map(time -> "every write since %s is lost: the snapshot was taken then, at revision %d"
+                        .map(time -> "every write since %s is lost: the snapshot ends at revision %d"
                                 .formatted(TIME.format(time), snapshot.revision()))
                         .orElseGet(() ->
                                 "warning: every write since revision %d is lost, and the snapshot's time is unknown: it may be much older than its file, which was modified at %s"
