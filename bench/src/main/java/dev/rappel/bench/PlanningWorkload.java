@@ -73,7 +73,7 @@ final class PlanningWorkload {
     /** No task here needs its host. */
     private static final Hosts NOWHERE = new Hosts() {
         @Override
-        public HostAccess to(String host, RunAs rights) {
+        public HostAccess to(String host, RunAs privileges) {
             throw new IllegalStateException("there is no host");
         }
 

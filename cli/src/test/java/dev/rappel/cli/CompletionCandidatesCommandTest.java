@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The words that shells offer; the last one given is the one at the cursor. */
 final class CompletionCandidatesCommandTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static List<String> offered(String... words) {
         List<String> all = new ArrayList<>(List.of(CompletionCandidatesCommand.NAME, "--"));
@@ -36,7 +36,7 @@ final class CompletionCandidatesCommandTest {
 
     @Test
     void hosts_groups_and_modules_are_offered_where_they_fit() throws Exception {
-        Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[web]\nh1\nh2\n[db]\nd1\n");
+        Path hosts = Files.writeString(directory.resolve("hosts.ini"), "[web]\nh1\nh2\n[db]\nd1\n");
         assertThat(offered("run", "p.yml", "-i", hosts.toString(), "-l", "")).contains("web", "db", "h1", "h2", "d1");
         assertThat(offered("inventory", "-i", hosts.toString(), "--host", "h")).containsExactlyInAnyOrder("h1", "h2");
         assertThat(offered("modules", "etcd.h")).contains("etcd.health");
@@ -44,7 +44,7 @@ final class CompletionCandidatesCommandTest {
 
     @Test
     void a_pattern_and_an_option_with_its_value_are_continued() throws Exception {
-        Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[web]\nh1\n[db]\nd1\n");
+        Path hosts = Files.writeString(directory.resolve("hosts.ini"), "[web]\nh1\n[db]\nd1\n");
         String inventory = "--inventory=" + hosts;
         assertThat(offered("run", "p.yml", inventory, "-l", "web,!d")).containsExactly("web,!db", "web,!d1");
         assertThat(offered("run", "p.yml", inventory, "--limit=h")).containsExactly("--limit=h1");

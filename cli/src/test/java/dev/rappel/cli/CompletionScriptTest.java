@@ -15,7 +15,7 @@ final class CompletionScriptTest {
     private static final Path SCRIPT = Path.of("../dist/src/main/completions/rappel.bash");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /**
      * What bash puts behind the last sign at which it splits.
@@ -32,12 +32,12 @@ final class CompletionScriptTest {
         List<String> bash = new ArrayList<>(List.of("bash", "-c", rappel + ask, "-"));
         bash.addAll(List.of(SCRIPT.toRealPath().toString(), line));
         bash.addAll(List.of(pieces));
-        return LocalCommand.of(bash).in(folder).expect().out().lines().toList();
+        return LocalCommand.of(bash).in(directory).expect().out().lines().toList();
     }
 
     @Test
     void words_are_put_together_and_the_last_piece_is_replaced() throws Exception {
-        Files.writeString(folder.resolve("my.ini"), "[web]\nh1\nh2\n");
+        Files.writeString(directory.resolve("my.ini"), "[web]\nh1\nh2\n");
         assertThat(offered(
                         "rappel run x.yml --inventory=my.ini -l web:h",
                         "rappel",

@@ -56,8 +56,8 @@ final class MainTest {
     }
 
     @Test
-    void machines_are_told_too_why_nothing_was_done(@TempDir Path folder) throws Exception {
-        Path playbook = folder.resolve("p.yml");
+    void machines_are_told_too_why_nothing_was_done(@TempDir Path directory) throws Exception {
+        Path playbook = directory.resolve("p.yml");
         Files.writeString(playbook, "- hosts: all\n  tasks:\n    - debug: {msg: x}\n");
         for (String command : List.of("plan", "run")) {
             out.getBuffer().setLength(0);
@@ -69,9 +69,9 @@ final class MainTest {
     }
 
     @Test
-    void a_file_without_plays_is_not_run_as_if_all_were_done(@TempDir Path folder) throws Exception {
-        Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[web]\nh1\n");
-        Path values = Files.writeString(folder.resolve("values.yml"), "version: 1\n");
+    void a_file_without_plays_is_not_run_as_if_all_were_done(@TempDir Path directory) throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts.ini"), "[web]\nh1\n");
+        Path values = Files.writeString(directory.resolve("values.yml"), "version: 1\n");
         for (String command : List.of("plan", "run")) {
             assertThat(run(command, hosts.toString(), "-i", hosts.toString())).isEqualTo(65);
             assertThat(run(command, values.toString(), "-i", hosts.toString())).isEqualTo(65);

@@ -161,10 +161,10 @@ final class ManualFactsTest {
     }
 
     @Test
-    void the_error_that_the_page_of_playbooks_shows_is_printed(@TempDir Path folder) throws IOException {
+    void the_error_that_the_page_of_playbooks_shows_is_printed(@TempDir Path directory) throws IOException {
         String page = Files.readString(ManualTest.TOP.resolve("docs/language.md"));
         String shown = page.substring(page.indexOf("error[")).split("\n```", 2)[0];
-        Path playbook = Files.writeString(folder.resolve("roll.yml"), """
+        Path playbook = Files.writeString(directory.resolve("roll.yml"), """
             - hosts: all
               vars: {version: "1"}
               tasks:
@@ -175,6 +175,6 @@ final class ManualFactsTest {
             """);
         StringWriter err = new StringWriter();
         Main.commandLine().setErr(new PrintWriter(err)).execute("check", playbook.toString(), "-i", "h1,");
-        assertThat(err.toString().replace(folder + "/", "")).contains(shown);
+        assertThat(err.toString().replace(directory + "/", "")).contains(shown);
     }
 }

@@ -43,8 +43,8 @@ final class ManualTest {
     }
 
     /** The files below a folder of the project. */
-    static Stream<Path> files(String folder, String end) throws IOException {
-        try (Stream<Path> files = Files.walk(TOP.resolve(folder))) {
+    static Stream<Path> files(String directory, String end) throws IOException {
+        try (Stream<Path> files = Files.walk(TOP.resolve(directory))) {
             return files
                     .filter(Files::isRegularFile)
                     .filter(file -> file.toString().endsWith(end))

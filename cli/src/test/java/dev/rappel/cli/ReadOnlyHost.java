@@ -25,7 +25,7 @@ public record ReadOnlyHost(String name, ConnectionCache connectionCache) impleme
     public static Hosts everywhere() {
         return new Hosts() {
             @Override
-            public HostAccess to(String host, RunAs rights) {
+            public HostAccess to(String host, RunAs privileges) {
                 return new ReadOnlyHost(host, new ConnectionCache());
             }
 

@@ -28,8 +28,8 @@ public final class Golden {
     }
 
     /** The input files of a folder with this ending, in the order of their names. */
-    public static List<Path> inputs(String folder, String ending) throws IOException {
-        try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
+    public static List<Path> inputs(String directory, String ending) throws IOException {
+        try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
             return files.filter(f -> f.toString().endsWith(ending)).sorted().toList();
         }
     }

@@ -103,7 +103,7 @@ public final class LabLifecycle {
      */
     private Optional<DockerCli> docker(String name) throws Failure, InterruptedException {
         return Files.exists(cache.labs().resolve(name))
-                ? Optional.of(DockerCli.ready(cache, ProgressListener.SILENT))
+                ? Optional.of(DockerCli.ready(cache, ProgressListener.NO_OP))
                 : DockerCli.ifRunning(cache);
     }
 

@@ -24,7 +24,7 @@ public final class Rounds {
             throws Failure, InterruptedException {
         return switch (module.observe(call)) {
             case ObservationMethod.Scripted<S>(var script, var reader) -> reader.read(host.run(script));
-            case ObservationMethod.Direct<S>(var look) -> look.at(host);
+            case ObservationMethod.Direct<S>(var observer) -> observer.at(host);
             case ObservationMethod.Known<S>(S state) -> state;
         };
     }

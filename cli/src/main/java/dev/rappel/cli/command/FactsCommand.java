@@ -102,7 +102,7 @@ public final class FactsCommand implements Callable<Integer> {
         plan.plays().stream()
                 .flatMap(play -> play.tasks().stream())
                 .flatMap(task -> task.outlooks().stream())
-                .forEach(on -> on.turns().stream()
+                .forEach(on -> on.iterations().stream()
                         .flatMap(outcome -> blocked(on.host(), outcome).stream())
                         .forEach(why -> all.put(on.host(), why)));
         return all;

@@ -100,7 +100,7 @@ public final class InventoryCommand implements Callable<Integer> {
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(sources, problems);
         if (playbookDirectory != null) {
-            inventory = inventory.besidePlaybook(playbookDirectory, problems);
+            inventory = inventory.withPlaybookVars(playbookDirectory, problems);
         }
         Optional<HostLimit> hostLimit = limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
         Collection<Host> hosts = hosts(inventory, hostLimit, problems);

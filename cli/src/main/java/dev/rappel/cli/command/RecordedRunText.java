@@ -7,7 +7,7 @@ import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.TerminalCapabilities.Ink;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     List<String> lines(RunHistory.Entry entry) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
-        lines.add(style.paint(Ink.BOLD, "run") + "  " + style.line(run.name() + "   journal " + entry.journal()));
+        lines.add(style.paint(TextStyle.BOLD, "run") + "  " + style.line(run.name() + "   journal " + entry.journal()));
         lines.add("  " + style.line(run.plan().asked().line()));
         lines.add("  "
                 + style.line("started "
@@ -40,7 +40,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             lines.addAll(new RunSummaryText(style, Set.of()).hosts(run.hosts()));
             lines.add("");
             run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
-            lines.add(style.paint(Ink.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
+            lines.add(style.paint(TextStyle.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
         } else {
             lines.addAll(new RunSummaryText(style, Set.of()).lines(run.summary(zone)));
         }

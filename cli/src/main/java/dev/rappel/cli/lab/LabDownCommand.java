@@ -54,6 +54,6 @@ final class LabDownCommand implements Callable<Integer> {
     private static String leftoverClientWarning(LabClientProcess client) {
         long process = client.process().pid();
         return "%s (process %d) was connected to this lab and is still running; the next lab may reuse the same addresses, so stop the process: kill %d"
-                .formatted(client.program(), process, process);
+                .formatted(client.executable(), process, process);
     }
 }

@@ -48,7 +48,7 @@ final class PlanInputHashes {
         plays.stream()
                 .flatMap(p -> p.tasks().stream())
                 .flatMap(t -> t.outlooks().stream())
-                .flatMap(o -> o.turns().stream())
+                .flatMap(o -> o.iterations().stream())
                 .forEach(files::add);
         return files.hashes.entrySet().stream()
                 .map(e -> new Plan.FileHash(e.getKey(), e.getValue()))

@@ -96,7 +96,7 @@ public record PlaybookSession(
             // Connect with each required privilege, so that sudo failures are also reported for all
             // hosts up
             // front.
-            Set<RunAs> needed = rights(host);
+            Set<RunAs> needed = privileges(host);
             for (RunAs runAs : needed.isEmpty() ? Set.of(RunAs.LOGIN) : needed) {
                 connections.to(host, runAs);
             }
@@ -107,14 +107,14 @@ public record PlaybookSession(
         }
     }
 
-    private Set<RunAs> rights(String name) {
+    private Set<RunAs> privileges(String name) {
         Set<RunAs> all = new LinkedHashSet<>();
         inventory
                 .host(name)
                 .ifPresent(host -> loaded.playbooks().stream()
                         .flatMap(p -> p.plays().stream())
                         .filter(p -> p.hosts().contains(name))
-                        .forEach(p -> all.addAll(calls.rights(p, host))));
+                        .forEach(p -> all.addAll(calls.privileges(p, host))));
         return all;
     }
 

@@ -45,8 +45,8 @@ public record RunHistory(Path directory) {
 
     /** Returns the latest run with changes, if that run did not finish. Later read-only runs are ignored. */
     public Optional<Entry> unfinished() throws Failure {
-        for (Path folder : newestFirst()) {
-            Optional<Entry> found = readEntry(folder);
+        for (Path runDirectory : newestFirst()) {
+            Optional<Entry> found = readEntry(runDirectory);
             if (found.isPresent() && found.get().run().plan().changes()) {
                 return found.filter(entry -> !entry.run().isDone());
             }

@@ -27,7 +27,7 @@ public final class BlockedPlanText {
                 .toList();
         otherBlockedTasks = blocked.size() - 1L;
         blocked.getFirst().outlooks().stream()
-                .forEach(on -> on.turns().forEach(outcome -> {
+                .forEach(on -> on.iterations().forEach(outcome -> {
                     if (outcome instanceof PlannedOutcome.Blocked why) {
                         hosts.computeIfAbsent(why, _ -> new LinkedHashSet<>()).add(on.host());
                     }
@@ -36,7 +36,7 @@ public final class BlockedPlanText {
 
     private static boolean isBlocked(TaskPlan task) {
         return task.outlooks().stream()
-                .flatMap(o -> o.turns().stream())
+                .flatMap(o -> o.iterations().stream())
                 .anyMatch(PlannedOutcome.Blocked.class::isInstance);
     }
 

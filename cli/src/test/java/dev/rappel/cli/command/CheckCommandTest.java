@@ -106,8 +106,8 @@ final class CheckCommandTest {
     }
 
     @Test
-    void an_inventory_and_a_file_of_variables_are_told_by_what_they_hold(@TempDir Path folder) throws IOException {
-        Path variables = Files.writeString(folder.resolve("some.yml"), "port: 80\n");
+    void an_inventory_and_a_file_of_variables_are_told_by_what_they_hold(@TempDir Path directory) throws IOException {
+        Path variables = Files.writeString(directory.resolve("some.yml"), "port: 80\n");
         Answer answer = rappel(
                 "check", variables.toString(), FOLDER.resolve("hosts.ini").toString());
         assertThat(answer.err()).isEmpty();
@@ -139,21 +139,21 @@ final class CheckCommandTest {
     }
 
     @Test
-    void extra_variables_may_stand_in_a_file(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("some.yml"), "rack: c\nother: [1, 2]\n");
+    void extra_variables_may_stand_in_a_file(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("some.yml"), "rack: c\nother: [1, 2]\n");
         Answer answer = check(CASES.resolve("not-on-every-host.yml"), "-e", "@" + file);
         assertThat(answer.err()).isEmpty();
         assertThat(answer.code()).isZero();
-        assertThat(check(CASES.resolve("not-on-every-host.yml"), "-e", "@" + folder)
+        assertThat(check(CASES.resolve("not-on-every-host.yml"), "-e", "@" + directory)
                         .err())
                 .contains("R0102")
                 .doesNotContain("\tat ");
     }
 
     @Test
-    void how_hosts_are_reached_is_checked_and_a_mistake_of_a_group_is_said_once(@TempDir Path folder)
+    void how_hosts_are_reached_is_checked_and_a_mistake_of_a_group_is_said_once(@TempDir Path directory)
             throws IOException {
-        String hosts = Files.writeString(folder.resolve("hosts.ini"), """
+        String hosts = Files.writeString(directory.resolve("hosts.ini"), """
             [web]
             w1
             w2 ansible_become=maybe
@@ -172,14 +172,14 @@ final class CheckCommandTest {
                 .containsOnlyOnce("error[R0225]")
                 .endsWith("\n2 errors in 1 file\n");
         String web = Files.writeString(
-                        folder.resolve("web.yml"), "- hosts: web\n  vars: {ansible_port: 22}\n  tasks: []\n")
+                        directory.resolve("web.yml"), "- hosts: web\n  vars: {ansible_port: 22}\n  tasks: []\n")
                 .toString();
         assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_become=no").code())
                 .isZero();
         assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_port=x").err())
                 .contains("-e:1:1")
                 .containsOnlyOnce("error[R0209]");
-        String all = Files.writeString(folder.resolve("all.yml"), "- hosts: all\n  tasks: []\n")
+        String all = Files.writeString(directory.resolve("all.yml"), "- hosts: all\n  tasks: []\n")
                 .toString();
         assertThat(rappel("check", all, "-i", hosts).err())
                 .contains("error[R0226]: `ansible_connection` of host `localhost`");

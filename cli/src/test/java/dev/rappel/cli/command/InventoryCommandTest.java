@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class InventoryCommandTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -25,7 +25,7 @@ final class InventoryCommandTest {
 
     @BeforeEach
     void write() throws IOException {
-        Path file = folder.resolve("hosts.ini");
+        Path file = directory.resolve("hosts.ini");
         Files.writeString(file, "[web]\nw1 port=80\nw2\n[db]\nd1 ansible_password=hunter2\n");
         hosts = file.toString();
     }
@@ -81,14 +81,14 @@ final class InventoryCommandTest {
 
     @Test
     void a_missing_inventory_is_an_error() {
-        String missing = folder.resolve("host.ini").toString();
+        String missing = directory.resolve("host.ini").toString();
         assertThat(run("inventory", "-i", missing, "--list")).isEqualTo(65);
         assertThat(err.toString()).contains("error[R0201]").contains("hosts.ini`?");
     }
 
     @Test
     void a_limit_may_come_from_a_file() throws IOException {
-        Path limit = Files.writeString(folder.resolve("limit"), "# these\nw2\n");
+        Path limit = Files.writeString(directory.resolve("limit"), "# these\nw2\n");
         assertThat(run("inventory", "-i", hosts, "--list-hosts", "all", "-l", "@" + limit))
                 .isZero();
         assertThat(out.toString()).isEqualTo("w2\n");
@@ -99,7 +99,7 @@ final class InventoryCommandTest {
 
     @Test
     void the_playbook_directory_must_exist() {
-        String missing = folder.resolve("nowhere").toString();
+        String missing = directory.resolve("nowhere").toString();
         assertThat(run("inventory", "-i", hosts, "--list", "--playbook-dir", missing))
                 .isEqualTo(64);
     }

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Host settings that are known before any host is contacted. */
 final class ConnectionSettingsByHostTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void a_variable_that_the_play_calls_secret_is_masked_wherever_its_value_comes_from() throws Exception {
         Path hosts = Files.writeString(
-                folder.resolve("hosts.ini"), "[app]\na\n[app:vars]\ntoken=from-the-inventory\nport=8080\n");
-        Path playbook = Files.writeString(folder.resolve("p.yml"), """
+                directory.resolve("hosts.ini"), "[app]\na\n[app:vars]\ntoken=from-the-inventory\nport=8080\n");
+        Path playbook = Files.writeString(directory.resolve("p.yml"), """
             - hosts: app
               secrets: [db_password, token]
               tasks:
@@ -40,8 +40,8 @@ final class ConnectionSettingsByHostTest {
 
     private ConnectionSettingsByHost of(String inventory, String playbook, DiagnosticCollector problems)
             throws Exception {
-        Path hosts = Files.writeString(folder.resolve("hosts.ini"), inventory);
-        Path file = Files.writeString(folder.resolve("p.yml"), playbook);
+        Path hosts = Files.writeString(directory.resolve("hosts.ini"), inventory);
+        Path file = Files.writeString(directory.resolve("p.yml"), playbook);
         LoadedPlaybooks reading = LoadedPlaybooks.of(
                 List.of(file),
                 PlaybookOptions.of(new InventoryOptions(List.of(hosts.toString()), List.of(), Optional.empty())));
@@ -52,11 +52,11 @@ final class ConnectionSettingsByHostTest {
 
     @Test
     void only_a_task_that_queries_excluded_hosts_can_reach_them() throws Exception {
-        Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[etcd]\na\nb\n[other]\nc\n");
+        Path hosts = Files.writeString(directory.resolve("hosts.ini"), "[etcd]\na\nb\n[other]\nc\n");
         Map<String, List<String>> reachable =
                 Map.of("etcd.restore_preflight: {snapshot: s.db}", List.of("a", "b"), "command: uptime", List.of("a"));
         for (String task : reachable.keySet()) {
-            Path file = Files.writeString(folder.resolve("p.yml"), "- hosts: etcd\n  tasks:\n    - " + task + "\n");
+            Path file = Files.writeString(directory.resolve("p.yml"), "- hosts: etcd\n  tasks:\n    - " + task + "\n");
             LoadedPlaybooks loaded = LoadedPlaybooks.of(
                     List.of(file),
                     PlaybookOptions.of(new InventoryOptions(List.of(hosts.toString()), List.of(), Optional.of("a"))));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A plan that is run later, or from another folder than it was made in. */
 final class SavedPlanTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static PlanRequest asked(List<String> playbooks, List<String> extra) {
         return new PlanRequest(playbooks, List.of(), Optional.empty(), extra, List.of(), List.of(), false);
@@ -29,7 +29,7 @@ final class SavedPlanTest {
 
     @Test
     void input_files_are_found_at_their_recorded_paths() throws Exception {
-        Path playbook = Files.writeString(folder.resolve("far-away.yml"), "[]");
+        Path playbook = Files.writeString(directory.resolve("far-away.yml"), "[]");
         assertThat(saved(
                                 asked(List.of("./far-away.yml", "gone.yml"), List.of()),
                                 List.of(new Plan.FileHash(playbook.toString(), "")))

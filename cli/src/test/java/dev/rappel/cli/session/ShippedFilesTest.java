@@ -15,7 +15,7 @@ final class ShippedFilesTest {
     private final ShippedFiles shipped = new ShippedFiles(Optional.of(HOME));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void every_shipped_file_has_a_summary() throws Exception {
@@ -42,9 +42,9 @@ final class ShippedFilesTest {
     /** The current folder of the tests is that of their Maven module. */
     @Test
     void a_file_in_the_current_directory_takes_precedence() throws Exception {
-        Files.createDirectories(folder.resolve("playbooks"));
-        Files.writeString(folder.resolve("playbooks/pom.xml.yml"), "[]");
-        PlaybookFinder argument = new PlaybookFinder(new ShippedFiles(Optional.of(folder)));
+        Files.createDirectories(directory.resolve("playbooks"));
+        Files.writeString(directory.resolve("playbooks/pom.xml.yml"), "[]");
+        PlaybookFinder argument = new PlaybookFinder(new ShippedFiles(Optional.of(directory)));
         assertThat(argument.convert("pom.xml")).isEqualTo(Path.of("pom.xml"));
     }
 }

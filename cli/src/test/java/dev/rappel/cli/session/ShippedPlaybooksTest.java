@@ -32,7 +32,7 @@ final class ShippedPlaybooksTest {
     private static final Path PLAYBOOKS = Path.of("..", "playbooks");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** Repeating the options of another command must not send a cluster the other way. */
     @ParameterizedTest
@@ -70,7 +70,7 @@ final class ShippedPlaybooksTest {
 
     /** The planned outcome of the first task with that target, on a machine without etcd. */
     private PlannedOutcome first(String playbook, String target) throws Exception {
-        Path hosts = Files.writeString(folder.resolve("hosts.ini"), "[etcd]\none\n");
+        Path hosts = Files.writeString(directory.resolve("hosts.ini"), "[etcd]\none\n");
         PlaybookOptions options = PlaybookOptions.of(new InventoryOptions(
                 List.of(hosts.toString()),
                 List.of("etcd_target=" + target, "etcd_archive=" + hosts),
@@ -87,6 +87,6 @@ final class ShippedPlaybooksTest {
                 .getFirst()
                 .tasks()
                 .getFirst();
-        return task.outlooks().getFirst().turns().getFirst();
+        return task.outlooks().getFirst().iterations().getFirst();
     }
 }

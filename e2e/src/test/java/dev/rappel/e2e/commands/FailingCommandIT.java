@@ -39,13 +39,13 @@ final class FailingCommandIT {
         """;
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-command", 2, folder);
+        site = Site.up("it-command", 2, directory);
     }
 
     @AfterAll

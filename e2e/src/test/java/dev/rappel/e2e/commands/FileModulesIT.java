@@ -79,17 +79,17 @@ final class FileModulesIT {
                     + " 2>/dev/null | sort; cat /etc/app.conf /opt/conf/*";
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("file-modules", 1, folder);
-        Path tree = Files.createDirectories(folder.resolve("tree/conf"));
+        site = Site.up("file-modules", 1, directory);
+        Path tree = Files.createDirectories(directory.resolve("tree/conf"));
         Files.writeString(tree.resolve("a b"), "text\n");
         LocalCommand.Result _ = LocalCommand.of("tar", "-C", "tree", "-czf", "app.tar.gz", ".")
-                .in(folder)
+                .in(directory)
                 .run();
     }
 
@@ -119,7 +119,7 @@ final class FileModulesIT {
                 .doesNotContain("rappel-");
         assertThat(run(PLAYBOOK).out()).contains("No changes.");
         assertThat(first.out()).doesNotContain("hunter");
-        try (Stream<Path> written = Files.walk(folder.resolve("state"))) {
+        try (Stream<Path> written = Files.walk(directory.resolve("state"))) {
             for (Path file : written.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file)).as(file.toString()).doesNotContain("hunter");
             }

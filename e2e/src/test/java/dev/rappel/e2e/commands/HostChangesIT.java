@@ -56,13 +56,13 @@ final class HostChangesIT {
         """;
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-changes", 1, folder);
+        site = Site.up("it-changes", 1, directory);
     }
 
     @AfterAll

@@ -47,13 +47,13 @@ final class HostTroubleIT {
         """;
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-trouble", 3, folder);
+        site = Site.up("it-trouble", 3, directory);
         site.write("touch.yml", TOUCH);
         site.write("long.yml", LONG);
     }
@@ -91,7 +91,7 @@ final class HostTroubleIT {
 
     /** A key pair that no host knows. */
     private static Path otherKey() throws Exception {
-        Path key = folder.resolve("otherkey");
+        Path key = directory.resolve("otherkey");
         if (!Files.exists(key)) {
             LocalCommand.Result _ = LocalCommand.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString())
                     .expect();
@@ -183,7 +183,7 @@ final class HostTroubleIT {
         Path key = otherKey();
         site.write(
                 "ssh_config", Files.readString(site.sshConfig()).replaceAll("IdentityFile .*", "IdentityFile " + key));
-        site.write("hosts.yml", site.inventory(folder.resolve("ssh_config")));
+        site.write("hosts.yml", site.inventory(directory.resolve("ssh_config")));
 
         LocalCommand.Result result = touch();
 
@@ -285,7 +285,7 @@ final class HostTroubleIT {
 
     @Test
     void a_connection_lost_during_a_task_rolls_back_only_that_host() throws Exception {
-        Path output = folder.resolve("long.txt");
+        Path output = directory.resolve("long.txt");
         Process run = site.started(output, "run", "--yes", "long.yml", "-i", "hosts.yml");
         while (site.on("host1", "pgrep -x sleep").isBlank()) {
             assertThat(run.isAlive()).as(Files.readString(output)).isTrue();
@@ -310,7 +310,7 @@ final class HostTroubleIT {
 
     @Test
     void a_host_that_stops_answering_in_the_middle_of_a_task_stays_in_the_summary() throws Exception {
-        Path output = folder.resolve("frozen.txt");
+        Path output = directory.resolve("frozen.txt");
         site.write(
                 "hosts.yml",
                 site.inventory()

@@ -50,7 +50,7 @@ final class LabCommandIT {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         long self = ProcessHandle.current().pid();
-        DockerCli docker = DockerCli.ready(ProgressListener.SILENT);
+        DockerCli docker = DockerCli.ready(ProgressListener.NO_OP);
         String address =
                 LabLifecycle.ofThisUser().open(LAB).hosts().host("etcd1").address();
         LocalCommand.Result down;
@@ -83,11 +83,11 @@ final class LabCommandIT {
 
     @Test
     void the_inventory_names_every_host_and_how_to_reach_it() throws Exception {
-        String inventory = Files.readString(folder().resolve("inventory.yml"));
+        String inventory = Files.readString(directory().resolve("inventory.yml"));
 
         assertThat(inventory)
                 .contains("etcd1:", "etcd2:", "etcd3:", "ansible_user: ops", "etcd_version: 3.7.1")
-                .contains("ansible_ssh_common_args: -F " + folder().resolve("ssh_config"));
+                .contains("ansible_ssh_common_args: -F " + directory().resolve("ssh_config"));
     }
 
     /** The command is the README's own, for this lab in place of the default one. */
@@ -98,10 +98,10 @@ final class LabCommandIT {
         Matcher command = Pattern.compile("&& \\./rappel (run .* -i )").matcher(readme);
         assertThat(command.find()).isTrue();
         String words = command.group(1).replace("playbooks/", project + "/playbooks/");
-        List<String> whole = Launcher.commandLine((words + folder().resolve("inventory.yml")).split(" "));
+        List<String> whole = Launcher.commandLine((words + directory().resolve("inventory.yml")).split(" "));
 
         LocalCommand.Result run = LocalCommand.of(whole)
-                .in(folder())
+                .in(directory())
                 .within(Duration.ofMinutes(10))
                 .run();
 
@@ -115,7 +115,7 @@ final class LabCommandIT {
         }
         Matcher name = Pattern.compile("(?m)^run  (\\S+)").matcher(run.out());
         assertThat(name.find()).isTrue();
-        Path report = folder().resolve("report.html");
+        Path report = directory().resolve("report.html");
         run("report", name.group(1), "--out", report.toString());
         assertThat(report).content().contains("Restart the member", "etcd3");
     }
@@ -123,7 +123,7 @@ final class LabCommandIT {
     @Test
     void releases_and_facts_are_shown() throws Exception {
         assertThat(run("lab", "releases").out()).startsWith("store: ").contains("3.6.14");
-        String inventory = folder().resolve("inventory.yml").toString();
+        String inventory = directory().resolve("inventory.yml").toString();
         assertThat(run("facts", "etcd2", "-i", inventory).out())
                 .startsWith("etcd2\n")
                 .containsPattern("(?m)^  host\\.os +debian$");
@@ -245,8 +245,8 @@ final class LabCommandIT {
     private static List<String> leftOf(String lab) throws Exception {
         String filter = "label=dev.rappel.lab=" + lab;
         String docker = docker("ps", "-aq", "--filter", filter) + docker("network", "ls", "-q", "--filter", filter);
-        Path folder = CacheDirectory.ofThisUser().labs().resolve(lab);
-        return (docker + (Files.exists(folder) ? folder : "")).lines().toList();
+        Path directory = CacheDirectory.ofThisUser().labs().resolve(lab);
+        return (docker + (Files.exists(directory) ? directory : "")).lines().toList();
     }
 
     /** The output of Docker; none where the daemon went with the last lab that had started it. */
@@ -260,7 +260,7 @@ final class LabCommandIT {
         return result.out();
     }
 
-    private static Path folder() {
+    private static Path directory() {
         return CacheDirectory.ofThisUser().labs().resolve(LAB);
     }
 }

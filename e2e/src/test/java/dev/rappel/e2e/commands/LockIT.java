@@ -25,13 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("commands")
 final class LockIT {
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-lock", 2, folder);
+        site = Site.up("it-lock", 2, directory);
         site.write("long.yml", """
             - hosts: host1
               become: true
@@ -58,7 +58,7 @@ final class LockIT {
     @BeforeEach
     void clean() throws Exception {
         site.reset();
-        String state = folder.resolve("state").toString();
+        String state = directory.resolve("state").toString();
         assertThat(LocalCommand.of(List.of("rm", "-rf", state)).run().ok()).isTrue();
     }
 
@@ -77,7 +77,7 @@ final class LockIT {
 
     @Test
     void a_second_run_reports_the_lock_holder_and_touches_nothing() throws Exception {
-        Process first = longRun(folder.resolve("first.txt"));
+        Process first = longRun(directory.resolve("first.txt"));
         String holder = site.lastRun().getFileName().toString();
         try {
             LocalCommand.Result second = quick();
@@ -100,7 +100,7 @@ final class LockIT {
     @Test
     void a_run_that_is_killed_frees_its_hosts_at_once_and_its_journal_is_read_up_to_the_last_whole_line()
             throws Exception {
-        Process first = longRun(folder.resolve("killed.txt"));
+        Process first = longRun(directory.resolve("killed.txt"));
         Path journal = site.lastRun().resolve("journal.jsonl");
 
         first.destroyForcibly().waitFor();
@@ -123,7 +123,7 @@ final class LockIT {
     /** The host does not hear of the end, and would wait for a minute or two. */
     @Test
     void the_lock_of_a_run_that_ended_while_the_network_was_down_is_taken_over() throws Exception {
-        Process first = longRun(folder.resolve("away.txt"));
+        Process first = longRun(directory.resolve("away.txt"));
         HostFault away = new HostFault.CutOff();
         HostFaults.inject(site.host("host1"), away);
         try {
@@ -151,7 +151,7 @@ final class LockIT {
                 - name: Last
                   copy: {content: "{{word}}\\n", dest: /srv/last}
             """);
-        Path output = folder.resolve("steps.txt");
+        Path output = directory.resolve("steps.txt");
         Process first = site.started(output, "run", "-y", "steps.yml", "-i", "hosts.yml", "-e", "word=said");
         while (site.on("host1", "pgrep -x sleep").isBlank()) {
             assertThat(first.isAlive()).as(Files.readString(output)).isTrue();
@@ -194,7 +194,7 @@ final class LockIT {
                 - copy: {content: "here\\n", dest: "/srv/{{inventory_hostname}}"}
                 - command: {argv: [sh, -c, 'until [ -e /srv/go ]; do sleep 0.2; done']}
             """);
-        Path output = folder.resolve("names.txt");
+        Path output = directory.resolve("names.txt");
         Process both = site.started(output, "run", "--yes", "named.yml", "-i", "names.yml");
         while (site.on("host1", "pgrep -x sleep").isBlank()) {
             assertThat(both.isAlive()).as(Files.readString(output)).isTrue();

@@ -30,13 +30,13 @@ final class RollServiceIT {
     private static final Path GOLDEN = Path.of("../cli/src/test/resources/roll-service");
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-roll", 3, folder);
+        site = Site.up("it-roll", 3, directory);
         try (Stream<Path> files = Files.walk(EXAMPLE)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 site.write(EXAMPLE.relativize(file).toString(), Files.readString(file));
@@ -141,7 +141,7 @@ final class RollServiceIT {
         LocalCommand.Result report =
                 site.rappel("report", "--out", "report.html").run();
         assertThat(report.status()).as(report.err()).isZero();
-        assertThat(folder.resolve("report.html")).content().contains("Done.", "4.0.0", "interrupted for");
+        assertThat(directory.resolve("report.html")).content().contains("Done.", "4.0.0", "interrupted for");
 
         LocalCommand.Result again =
                 site.rappel(words("plan", "4.0.0", "--detailed-exitcode")).run();
@@ -207,7 +207,7 @@ final class RollServiceIT {
 
     @Test
     void a_host_is_not_interrupted_while_the_plays_own_guard_says_no() throws Exception {
-        site.write("guarded.yml", Files.readString(folder.resolve("roll.yml")).replace("    soak: 1s\n", """
+        site.write("guarded.yml", Files.readString(directory.resolve("roll.yml")).replace("    soak: 1s\n", """
                 soak: 1s
                 guard:
                   - name: No backup is being made
@@ -257,10 +257,10 @@ final class RollServiceIT {
 
     @Test
     void a_leader_that_moves_during_the_roll_is_still_the_last() throws Exception {
-        site.write("slow.yml", Files.readString(folder.resolve("roll.yml")).replace("soak: 1s", "soak: 6s"));
+        site.write("slow.yml", Files.readString(directory.resolve("roll.yml")).replace("soak: 1s", "soak: 6s"));
         String[] words = words("run", "2.0.0");
         words[1] = "slow.yml";
-        Path output = folder.resolve("moving.txt");
+        Path output = directory.resolve("moving.txt");
         Process run = site.started(output, words);
         while (!site.on("host1", "cat /run/hello/version").equals("2.0.0\n")) {
             assertThat(run.isAlive()).as(Files.readString(output)).isTrue();
@@ -280,8 +280,8 @@ final class RollServiceIT {
 
     /** Compares with what is kept, all that differs from run to run masked. */
     private static void golden(String name, String seen) throws Exception {
-        String masked = seen.replace(folder.toRealPath().toString(), "SITE")
-                .replace(folder.toString(), "SITE")
+        String masked = seen.replace(directory.toRealPath().toString(), "SITE")
+                .replace(directory.toString(), "SITE")
                 .replace(site.sshConfig().toString(), "LAB/ssh_config")
                 .replaceAll("20\\d\\d-\\d\\d-\\d\\dT[0-9:.]+Z", "TIME")
                 .replaceAll("\\d{8}-\\d{6}-[0-9A-Z]{3}\\b", "RUN")

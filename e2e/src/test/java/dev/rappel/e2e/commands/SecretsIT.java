@@ -53,13 +53,13 @@ final class SecretsIT {
         """;
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-secret", 1, folder);
+        site = Site.up("it-secret", 1, directory);
         site.write("app.conf", "password={{password}} token={{token}}\n");
         site.write("secrets.yml", PLAYBOOK.formatted(SECRETS.getFirst(), SECRETS.getLast(), "0"));
         site.write("fails.yml", PLAYBOOK.formatted(SECRETS.getFirst(), SECRETS.getLast(), "3"));
@@ -81,7 +81,7 @@ final class SecretsIT {
 
     /** The files that are left in the folder, without those of the test itself. */
     private static List<Path> leftBehind() throws Exception {
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .filter(f -> !f.endsWith("secrets.yml") && !f.endsWith("fails.yml") && !f.endsWith("blocked.yml"))
                     .toList();
@@ -103,7 +103,7 @@ final class SecretsIT {
         assertThat(plan.status()).as(plan.err()).isZero();
         hidden("plan", plan.out() + plan.err());
 
-        Path output = folder.resolve("output.txt");
+        Path output = directory.resolve("output.txt");
         Process run = site.started(output, "run", "-v", "--yes", "plan.json");
         StringBuilder processes = new StringBuilder();
         boolean slept = false;

@@ -37,14 +37,14 @@ public final class Site {
     private final LabHosts hosts;
     private final Path directory;
 
-    private Site(DockerCli docker, LabHosts hosts, Path folder) {
+    private Site(DockerCli docker, LabHosts hosts, Path directory) {
         this.docker = docker;
         this.hosts = hosts;
-        this.directory = folder;
+        this.directory = directory;
     }
 
     /** Boots that many standard hosts, {@code host1} and so on; what was left of the lab goes. */
-    public static Site up(String lab, int count, Path folder) throws Exception {
+    public static Site up(String lab, int count, Path directory) throws Exception {
         DockerCli docker = DockerCli.ready(CACHE, QUIET);
         LabHosts.down(docker, CACHE, lab, QUIET);
         List<HostSpec> specs = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class Site {
             specs.add(new HostSpec("host" + i, HostOptions.standard()));
         }
         LabHosts hosts = LabHosts.up(docker, CACHE, lab, specs, QUIET);
-        Site site = new Site(docker, hosts, folder);
+        Site site = new Site(docker, hosts, directory);
         site.write("hosts.yml", site.inventory());
         return site;
     }

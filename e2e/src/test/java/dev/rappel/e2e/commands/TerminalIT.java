@@ -42,13 +42,13 @@ final class TerminalIT {
         """;
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Site site;
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-terminal", 2, folder);
+        site = Site.up("it-terminal", 2, directory);
         site.write("long.yml", LONG);
         site.write("short.yml", LONG.replace("sleep 5", "sleep 0"));
         site.write("touch.yml", TOUCH);

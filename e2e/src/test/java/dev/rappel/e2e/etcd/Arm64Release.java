@@ -23,14 +23,14 @@ final class Arm64Release {
 
     private Arm64Release() {}
 
-    static Path of(String version, Path folder) throws Exception {
+    static Path of(String version, Path directory) throws Exception {
         String top = "etcd-v" + version + "-linux-arm64";
-        Files.createDirectories(folder.resolve(top));
+        Files.createDirectories(directory.resolve(top));
         for (String name : new String[] {"etcd", "etcdctl", "etcdutl"}) {
-            Files.write(folder.resolve(top).resolve(name), program());
+            Files.write(directory.resolve(top).resolve(name), program());
         }
-        Path archive = folder.resolve(top + ".tar.gz");
-        LocalCommand.Result packed = LocalCommand.of("tar", "-czf", archive.toString(), "-C", folder.toString(), top)
+        Path archive = directory.resolve(top + ".tar.gz");
+        LocalCommand.Result packed = LocalCommand.of("tar", "-czf", archive.toString(), "-C", directory.toString(), top)
                 .within(Duration.ofSeconds(30))
                 .run();
         assertThat(packed.ok()).as(packed.err()).isTrue();

@@ -46,7 +46,7 @@ final class Downgrade34IT {
     @BeforeAll
     static void up() throws Exception {
         Optional<Release> release =
-                ReleaseStore.ofThisUser().obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.SILENT);
+                ReleaseStore.ofThisUser().obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP);
         assumeTrue(
                 release.isPresent(),
                 () -> "skipped: etcd-v"

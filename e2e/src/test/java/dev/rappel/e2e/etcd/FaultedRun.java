@@ -32,15 +32,15 @@ public final class FaultedRun {
     }
 
     /**
-     * @param folder where it runs
+     * @param directory where it runs
      * @param state where it keeps its journals
      * @param errors where its standard error goes
      */
-    public static FaultedRun start(Path folder, Path state, Path errors, List<String> arguments) throws IOException {
+    public static FaultedRun start(Path directory, Path state, Path errors, List<String> arguments) throws IOException {
         List<String> all = new ArrayList<>(arguments);
         all.add("--json");
         ProcessBuilder builder = new ProcessBuilder(Launcher.commandLine(all.toArray(String[]::new)))
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
         builder.environment().put("RAPPEL_STATE", state.toString());
         return new FaultedRun(builder.start());

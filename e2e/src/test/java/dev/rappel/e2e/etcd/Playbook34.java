@@ -33,7 +33,7 @@ public final class Playbook34 {
     private Playbook34() {}
 
     static Release release(EtcdVersion version) throws Exception {
-        return ReleaseStore.ofThisUser().get(version, ReleaseArch.current(), ProgressListener.SILENT);
+        return ReleaseStore.ofThisUser().get(version, ReleaseArch.current(), ProgressListener.NO_OP);
     }
 
     /** Returns the arguments that select this release, followed by {@code more}. */

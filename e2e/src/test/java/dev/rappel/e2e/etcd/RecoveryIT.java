@@ -130,16 +130,16 @@ public final class RecoveryIT {
         issue(ca, roll.cluster().members(), files);
         Path both = roll.written("both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));
         Path playbook = Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml");
-        String folder = "etcd_certificates=" + files;
+        String directory = "etcd_certificates=" + files;
 
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("renewed/")
                 .tls(ClientPemFiles.mutual(both, old.client(), old.clientKey()))
                 .perSecond(RATE))) {
-            LocalCommand.Result trust = roll.rappel("run", playbook, "-y", "-e", folder);
+            LocalCommand.Result trust = roll.rappel("run", playbook, "-y", "-e", directory);
             assertThat(trust.status()).as(trust.out() + trust.err()).isZero();
             assertThat(trust.out()).contains("to trust the new CA", "then run this playbook");
-            LocalCommand.Result renewed = roll.rappel("run", playbook, "-y", "-e", folder);
+            LocalCommand.Result renewed = roll.rappel("run", playbook, "-y", "-e", directory);
             assertThat(renewed.status()).as(renewed.out() + renewed.err()).isZero();
             assertThat(renewed.out()).contains("0 restarts", "the old CA is still trusted");
             report = clients.stop();
@@ -147,20 +147,20 @@ public final class RecoveryIT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
 
         String drop = "etcd_drop_old_authority=true";
-        roll.killAt("task_ended.*Put the new files there", playbook, "-e", folder, "-e", drop);
+        roll.killAt("task_ended.*Put the new files there", playbook, "-e", directory, "-e", drop);
         LocalCommand.Result gone = roll.resume();
         assertThat(gone.status()).as(gone.out() + gone.err()).isZero();
         for (String host : roll.hosts()) {
             assertThat(roll.host(host).exec("cat /etc/etcd/pki/ca.pem").out().strip())
                     .isEqualTo(Files.readString(ca.ca()).strip());
         }
-        assertUnchanged(roll, playbook, "-e", folder, "-e", drop);
+        assertUnchanged(roll, playbook, "-e", directory, "-e", drop);
     }
 
     /** Issues each member's certificates under the file names that the lab uses. */
-    public static void issue(CertificateAuthority ca, List<LabMember> members, Path folder) throws Exception {
+    public static void issue(CertificateAuthority ca, List<LabMember> members, Path directory) throws Exception {
         for (LabMember member : members) {
-            Path own = Files.createDirectories(folder.resolve(member.name()));
+            Path own = Files.createDirectories(directory.resolve(member.name()));
             for (String kind : List.of("server", "peer")) {
                 CertificateAuthority.Identity identity =
                         ca.issue(member.name(), List.of(member.address(), "127.0.0.1", "localhost"), ca.newKey());
@@ -168,7 +168,7 @@ public final class RecoveryIT {
                 Files.writeString(own.resolve(kind + "-key.pem"), identity.key());
             }
         }
-        Files.copy(ca.ca(), folder.resolve("ca.pem"));
+        Files.copy(ca.ca(), directory.resolve("ca.pem"));
     }
 
     private static void assertUnchanged(TestRoll roll, Path playbook, String... arguments) throws Exception {
@@ -184,8 +184,8 @@ public final class RecoveryIT {
         assertThat(roll.cluster().etcdctl("put", "k", value).ok()).isTrue();
     }
 
-    public static Path snapshot(Path folder) throws Exception {
-        try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
+    public static Path snapshot(Path directory) throws Exception {
+        try (Stream<Path> files = Files.list(directory.resolve("backups"))) {
             return files.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
         }
     }

@@ -141,7 +141,7 @@ final class Refused34IT {
         roll.lead("etcd3");
         Map<String, String> before = roll.processes();
         Path playbook = roll.written("turns.yml", Playbook34.turnByTurn());
-        Path turns = roll.written("turns-inventory.yml", """
+        Path iterations = roll.written("turns-inventory.yml", """
             etcd:
               hosts:
                 etcd1: {turn: restart, restart_anyway: true}
@@ -150,7 +150,7 @@ final class Refused34IT {
         LocalCommand.Result run;
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("refused/").perSecond(100))) {
-            run = run(playbook, "3.4.23", "-i", turns.toString(), "-e", "etcd_any_patch=true");
+            run = run(playbook, "3.4.23", "-i", iterations.toString(), "-e", "etcd_any_patch=true");
             report = clients.stop();
         }
         assertThat(run.status()).as(run.out() + run.err()).isEqualTo(ROLLED_BACK);

@@ -39,7 +39,7 @@ record RunNotes(Path runs) {
     List<String> rolled(int play) throws Exception {
         List<String> hosts = new ArrayList<>();
         for (Event event : journal()) {
-            if (event instanceof Event.BatchEnded batch && batch.play() == play && batch.well()) {
+            if (event instanceof Event.BatchEnded batch && batch.play() == play && batch.succeeded()) {
                 hosts.addAll(batch.hosts());
             }
         }

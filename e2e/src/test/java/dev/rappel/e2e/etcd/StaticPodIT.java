@@ -95,7 +95,7 @@ final class StaticPodIT {
     @Tag("slow")
     void a_mixed_cluster_is_downgraded_in_one_roll() throws Exception {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
-        roll.cluster().moveToKubelet("etcd2", site.release(TestSite.OLD), ProgressListener.SILENT);
+        roll.cluster().moveToKubelet("etcd2", site.release(TestSite.OLD), ProgressListener.NO_OP);
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("mixed/").perSecond(RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));

@@ -50,17 +50,17 @@ final class Styles34IT {
     private final LabLifecycle labs = LabLifecycle.ofThisUser();
     private final List<LabCluster> clusters = new ArrayList<>();
     private RunningLab lab;
-    private Path folder;
+    private Path directory;
     private Release old;
 
     @BeforeAll
     void up() throws Exception {
-        folder = Files.createTempDirectory(LAB);
-        labs.down(LAB, ProgressListener.SILENT);
+        directory = Files.createTempDirectory(LAB);
+        labs.down(LAB, ProgressListener.NO_OP);
         ReleaseStore store = ReleaseStore.ofThisUser();
-        old = store.get(new EtcdVersion(3, 4, 23), ReleaseArch.current(), ProgressListener.SILENT);
-        Release next = store.get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT);
-        lab = labs.up(LabSpec.of(LAB, HostOptions.standard(), STYLES.length), ProgressListener.SILENT);
+        old = store.get(new EtcdVersion(3, 4, 23), ReleaseArch.current(), ProgressListener.NO_OP);
+        Release next = store.get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.NO_OP);
+        lab = labs.up(LabSpec.of(LAB, HostOptions.standard(), STYLES.length), ProgressListener.NO_OP);
         for (int i = 0; i < STYLES.length; i++) {
             clusters.add(LabCluster.start(
                     ClusterSpec.of(1, next.version())
@@ -72,13 +72,13 @@ final class Styles34IT {
                     List.of(host(i)),
                     next,
                     lab.hosts().directory().path().resolve(STYLES[i].word()),
-                    ProgressListener.SILENT));
+                    ProgressListener.NO_OP));
         }
     }
 
     @AfterAll
     void down() throws Failure, InterruptedException {
-        labs.down(LAB, ProgressListener.SILENT);
+        labs.down(LAB, ProgressListener.NO_OP);
     }
 
     private LabHost host(int i) {
@@ -87,7 +87,7 @@ final class Styles34IT {
 
     @Test
     void every_style_is_translated_and_a_real_3_4_starts_with_the_result() throws Exception {
-        Path group = Files.writeString(folder.resolve("etcd.yml"), "etcd: {children: {hosts: }}\n");
+        Path group = Files.writeString(directory.resolve("etcd.yml"), "etcd: {children: {hosts: }}\n");
         for (int i = 0; i < STYLES.length; i++) {
             LocalCommand.Result plan = rappel(
                     "plan",
@@ -106,7 +106,7 @@ final class Styles34IT {
                     "-e",
                     "etcd_any_patch=true",
                     "-e",
-                    "etcd_backups=" + folder);
+                    "etcd_backups=" + directory);
             assertThat(plan.status()).as(STYLES[i].word()).isZero();
             assertThat(plan.out())
                     .as(STYLES[i].word())
@@ -118,7 +118,7 @@ final class Styles34IT {
                     .contains("1 restart, 0 blocked");
         }
 
-        Path rewrite = Files.writeString(folder.resolve("rewrite.yml"), """
+        Path rewrite = Files.writeString(directory.resolve("rewrite.yml"), """
             - hosts: hosts
               become: true
               tasks:
@@ -173,6 +173,6 @@ final class Styles34IT {
     }
 
     private LocalCommand.Result rappel(String... arguments) throws Exception {
-        return new Command(folder).run(List.of(arguments));
+        return new Command(directory).run(List.of(arguments));
     }
 }

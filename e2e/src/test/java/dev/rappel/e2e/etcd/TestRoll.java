@@ -52,10 +52,10 @@ public final class TestRoll {
     private final Path inventory;
     private final Instant made = Instant.now();
 
-    TestRoll(LabCluster cluster, TestSite site, Path folder, Path inventory) {
+    TestRoll(LabCluster cluster, TestSite site, Path directory, Path inventory) {
         this.cluster = cluster;
         this.site = site;
-        this.directory = folder;
+        this.directory = directory;
         this.inventory = inventory;
     }
 

@@ -36,12 +36,12 @@ public final class TestSite {
 
     private TestSite(String name, int count, HostOptions options) throws Failure, InterruptedException {
         this.name = name;
-        this.docker = DockerCli.ready(cache, ProgressListener.SILENT);
-        LabHosts.down(docker, cache, name, ProgressListener.SILENT); // leftovers of a killed run
+        this.docker = DockerCli.ready(cache, ProgressListener.NO_OP);
+        LabHosts.down(docker, cache, name, ProgressListener.NO_OP); // leftovers of a killed run
         List<HostSpec> specs = IntStream.rangeClosed(1, count)
                 .mapToObj(i -> new HostSpec("etcd" + i, options))
                 .toList();
-        this.hosts = LabHosts.up(docker, cache, name, specs, ProgressListener.SILENT);
+        this.hosts = LabHosts.up(docker, cache, name, specs, ProgressListener.NO_OP);
     }
 
     public static TestSite up(String name, int count, HostOptions options) throws Failure, InterruptedException {
@@ -49,7 +49,7 @@ public final class TestSite {
     }
 
     public void down() throws Failure, InterruptedException {
-        LabHosts.down(docker, cache, name, ProgressListener.SILENT);
+        LabHosts.down(docker, cache, name, ProgressListener.NO_OP);
     }
 
     /** Returns the hosts to their state after boot. */
@@ -62,7 +62,7 @@ public final class TestSite {
     }
 
     public Release release(EtcdVersion version) throws Failure, InterruptedException {
-        return store.get(version, ReleaseArch.current(), ProgressListener.SILENT);
+        return store.get(version, ReleaseArch.current(), ProgressListener.NO_OP);
     }
 
     /**
@@ -77,19 +77,19 @@ public final class TestSite {
         }
         // A member of an earlier, larger cluster would go on looking for the others.
         LabCluster.wipe(hosts.targets().subList(spec.hosts(), hosts.targets().size()));
-        Path folder = hosts.directory().path().resolve("cluster-" + ++clusters);
-        Files.createDirectories(folder);
+        Path directory = hosts.directory().path().resolve("cluster-" + ++clusters);
+        Files.createDirectories(directory);
         LabCluster cluster = LabCluster.start(
-                spec, members, release(spec.version()), hosts.directory().path(), ProgressListener.SILENT);
+                spec, members, release(spec.version()), hosts.directory().path(), ProgressListener.NO_OP);
         cluster.settle(Duration.ofSeconds(60));
-        return new TestRoll(cluster, this, folder, inventory(members, folder));
+        return new TestRoll(cluster, this, directory, inventory(members, directory));
     }
 
     /** Starts a second cluster, of a single member, beside that of {@link #cluster}. */
     public LabCluster otherCluster(String host, EtcdVersion version) throws Failure, InterruptedException, IOException {
-        Path folder = Files.createDirectories(hosts.directory().path().resolve("cluster-" + ++clusters));
+        Path directory = Files.createDirectories(hosts.directory().path().resolve("cluster-" + ++clusters));
         return LabCluster.start(
-                ClusterSpec.of(1, version), List.of(host(host)), release(version), folder, ProgressListener.SILENT);
+                ClusterSpec.of(1, version), List.of(host(host)), release(version), directory, ProgressListener.NO_OP);
     }
 
     public List<LabHost> hosts() {
@@ -97,7 +97,7 @@ public final class TestSite {
     }
 
     /** Writes an inventory with connection settings only; Rappel discovers etcd on the hosts. */
-    public Path inventory(List<LabHost> members, Path folder) throws IOException {
+    public Path inventory(List<LabHost> members, Path directory) throws IOException {
         StringBuilder text = new StringBuilder("etcd:\n  hosts:\n");
         for (LabHost host : members) {
             text.append("    ").append(host.name()).append(":\n");
@@ -110,7 +110,7 @@ public final class TestSite {
                 .append("\n    ansible_ssh_private_key_file: ")
                 .append(hosts.directory().key())
                 .append('\n');
-        Path file = folder.resolve("inventory-" + members.size() + ".yml");
+        Path file = directory.resolve("inventory-" + members.size() + ".yml");
         Files.writeString(file, text);
         return file;
     }

@@ -22,11 +22,11 @@ public sealed interface Event {
      *
      * @param play the zero-based index of the play
      * @param task the zero-based index of the task in its play
-     * @param turn the zero-based loop index; 0 without a loop
+     * @param iteration the zero-based loop index; 0 without a loop
      * @param host the host that the task runs for
      * @param title the task's name on that host
      */
-    record TaskPlace(int play, int task, int turn, String host, String title) {}
+    record TaskPlace(int play, int task, int iteration, String host, String title) {}
 
     /** The outcome of a task on a host. */
     enum TaskEnd {
@@ -77,7 +77,7 @@ public sealed interface Event {
     }
 
     /** All tasks of a batch have ended on its hosts, or one has failed. */
-    record BatchEnded(Instant at, int play, int number, List<String> hosts, Duration took, boolean well)
+    record BatchEnded(Instant at, int play, int number, List<String> hosts, Duration took, boolean succeeded)
             implements Event {
         public BatchEnded {
             hosts = List.copyOf(hosts);

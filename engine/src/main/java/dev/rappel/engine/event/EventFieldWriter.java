@@ -101,7 +101,7 @@ final class EventFieldWriter {
     EventFieldWriter place(TaskPlace place) {
         return number("play", place.play())
                 .number("task", place.task())
-                .number("turn", place.turn())
+                .number("turn", place.iteration())
                 .text("host", place.host())
                 .text("title", place.title());
     }

@@ -71,7 +71,7 @@ public final class EventJson {
                         .number("number", e.number())
                         .texts("hosts", e.hosts())
                         .seconds("took", e.took())
-                        .bool("well", e.well());
+                        .bool("well", e.succeeded());
             case Event.HostDone e ->
                 to.event("host_done", e).number("play", e.play()).text("host", e.host());
             case Event.TaskStarted e -> to.event("task_started", e).place(e.place());

@@ -73,7 +73,7 @@ public final class NextCommands {
                         variables.stream())
                 .toList();
         List<String> playbooks =
-                rollback.playbook().map(name -> List.of(besidePlaybook(name))).orElseGet(this::playbooks);
+                rollback.playbook().map(name -> List.of(siblingPlaybook(name))).orElseGet(this::playbooks);
         return Optional.of(command(
                 NextCommand.Purpose.ROLLBACK,
                 arguments("run", playbooks, extra, rollback.playbook().isEmpty()),
@@ -121,7 +121,7 @@ public final class NextCommands {
      * Returns the path of the named playbook in the directory of the run's playbook. If no such file exists, returns
      * the bare name, which selects the bundled playbook.
      */
-    private String besidePlaybook(String name) {
+    private String siblingPlaybook(String name) {
         return playbooks().stream()
                 .map(playbook -> Path.of(playbook).resolveSibling(name))
                 .filter(Files::isRegularFile)

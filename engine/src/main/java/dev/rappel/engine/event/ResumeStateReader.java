@@ -90,7 +90,7 @@ final class ResumeStateReader {
                 && compare(change, place) == 0
                 && change.title().equals(place.title()));
         finished.replaceAll(change -> change.host().equals(place.host()) && compare(change, place) < 0
-                ? change.followedBy(act, place.play(), place.task(), place.turn())
+                ? change.followedBy(act, place.play(), place.task(), place.iteration())
                 : change);
     }
 
@@ -103,7 +103,7 @@ final class ResumeStateReader {
                 place.host(),
                 place.play(),
                 place.task(),
-                place.turn(),
+                place.iteration(),
                 batchByHost.getOrDefault(place.host(), FinishedChange.UNKNOWN_BATCH),
                 place.title(),
                 ModuleUse.of(modules, place.task()),
@@ -121,7 +121,7 @@ final class ResumeStateReader {
     /** Compares by execution order within the playbook. */
     private static int compare(FinishedChange change, Event.TaskPlace place) {
         return Arrays.compare(
-                new int[] {change.play(), change.task(), change.turn()},
-                new int[] {place.play(), place.task(), place.turn()});
+                new int[] {change.play(), change.task(), change.iteration()},
+                new int[] {place.play(), place.task(), place.iteration()});
     }
 }

@@ -159,7 +159,7 @@ public final class RunState {
             if (acts != null) {
                 host.finished.put(place, acts);
             }
-            host.reached.put(task(place), place.turn() + 1);
+            host.reached.put(task(place), place.iteration() + 1);
         }
     }
 
@@ -241,7 +241,7 @@ public final class RunState {
                     Followed own = new Followed(play.number(), task.number());
                     if (!changed.isEmpty()
                             && host.reached.getOrDefault(own, 0)
-                                    < outlook.turns().size()) {
+                                    < outlook.iterations().size()) {
                         lines.add(outlook.host() + "  \"" + task.title() + "\"");
                         changed.forEach(one -> changes.add(new EarlierChange(outlook.host(), one.play(), one.task())));
                     }

@@ -22,10 +22,10 @@ final class GroupAndHostVarsReader {
     private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
     private static final int MAX_DEPTH = 20;
 
-    private final Path folder;
+    private final Path baseDirectory;
 
-    GroupAndHostVarsReader(Path folder) {
-        this.folder = folder;
+    GroupAndHostVarsReader(Path baseDirectory) {
+        this.baseDirectory = baseDirectory;
     }
 
     /** The variables found in a directory, by group and by host. */
@@ -50,7 +50,7 @@ final class GroupAndHostVarsReader {
      * often share a directory, and each error should be reported once.
      */
     Found read(Inventory.Members members, List<Found> previous, DiagnosticCollector problems) {
-        Path varsPath = folder.toAbsolutePath().normalize();
+        Path varsPath = baseDirectory.toAbsolutePath().normalize();
         return previous.stream()
                 .filter(found -> found.directory().equals(varsPath))
                 .findFirst()
@@ -70,7 +70,7 @@ final class GroupAndHostVarsReader {
 
     private Map<String, VariableLayers.Layer> read(
             String kind, VariableOrigin.Kind origin, Set<String> names, DiagnosticCollector problems) {
-        Path varsPath = folder.resolve(kind);
+        Path varsPath = baseDirectory.resolve(kind);
         if (!Files.isDirectory(varsPath)) {
             return Map.of();
         }

@@ -41,8 +41,8 @@ public final class Inventory {
     private final Members members;
     private final Map<String, VariableLayers.Layer> groupVars;
     private final Map<String, VariableLayers.Layer> hostVars;
-    private final List<GroupAndHostVarsReader.Found> besideInventory;
-    private final List<GroupAndHostVarsReader.Found> besidePlaybook;
+    private final List<GroupAndHostVarsReader.Found> inventoryVars;
+    private final List<GroupAndHostVarsReader.Found> playbookVars;
 
     /**
      * The cached value of the {@code groups} variable. It is computed lazily, and every host's connection variables
@@ -54,13 +54,13 @@ public final class Inventory {
             Members members,
             Map<String, VariableLayers.Layer> groupVars,
             Map<String, VariableLayers.Layer> hostVars,
-            List<GroupAndHostVarsReader.Found> besideInventory,
-            List<GroupAndHostVarsReader.Found> besidePlaybook) {
+            List<GroupAndHostVarsReader.Found> inventoryVars,
+            List<GroupAndHostVarsReader.Found> playbookVars) {
         this.members = members;
         this.groupVars = groupVars;
         this.hostVars = hostVars;
-        this.besideInventory = List.copyOf(besideInventory);
-        this.besidePlaybook = List.copyOf(besidePlaybook);
+        this.inventoryVars = List.copyOf(inventoryVars);
+        this.playbookVars = List.copyOf(playbookVars);
     }
 
     static Inventory of(InventoryDraft draft, List<GroupAndHostVarsReader> varsReaders) {
@@ -91,10 +91,10 @@ public final class Inventory {
      * Returns this inventory plus {@code group_vars/} and {@code host_vars/} from a playbook's
      * directory, which override those next to the inventory.
      */
-    public Inventory besidePlaybook(Path directory, DiagnosticCollector problems) {
+    public Inventory withPlaybookVars(Path directory, DiagnosticCollector problems) {
         GroupAndHostVarsReader.Found files =
-                new GroupAndHostVarsReader(directory).read(members, besideInventory, problems);
-        return new Inventory(members, groupVars, hostVars, besideInventory, List.of(files));
+                new GroupAndHostVarsReader(directory).read(members, inventoryVars, problems);
+        return new Inventory(members, groupVars, hostVars, inventoryVars, List.of(files));
     }
 
     /** Returns all hosts in declaration order. */
@@ -146,13 +146,13 @@ public final class Inventory {
         List<VariableLayers.Layer> layers = new ArrayList<>();
         add(layers, groupVars, HostGroup.ALL);
         host.groups().forEach(group -> add(layers, groupVars, group));
-        besideInventory.forEach(files -> files.addGroup(layers, HostGroup.ALL));
-        besidePlaybook.forEach(files -> files.addGroup(layers, HostGroup.ALL));
-        besideInventory.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
-        besidePlaybook.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
+        inventoryVars.forEach(files -> files.addGroup(layers, HostGroup.ALL));
+        playbookVars.forEach(files -> files.addGroup(layers, HostGroup.ALL));
+        inventoryVars.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
+        playbookVars.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
         add(layers, hostVars, host.name());
-        besideInventory.forEach(files -> files.addHost(layers, host.name()));
-        besidePlaybook.forEach(files -> files.addHost(layers, host.name()));
+        inventoryVars.forEach(files -> files.addHost(layers, host.name()));
+        playbookVars.forEach(files -> files.addHost(layers, host.name()));
         layers.add(builtIn(host));
         return VariableLayers.of(layers);
     }
@@ -161,8 +161,8 @@ public final class Inventory {
     public VariableLayers vars(HostGroup group) {
         List<VariableLayers.Layer> layers = new ArrayList<>();
         add(layers, groupVars, group.name());
-        besideInventory.forEach(files -> files.addGroup(layers, group.name()));
-        besidePlaybook.forEach(files -> files.addGroup(layers, group.name()));
+        inventoryVars.forEach(files -> files.addGroup(layers, group.name()));
+        playbookVars.forEach(files -> files.addGroup(layers, group.name()));
         return VariableLayers.of(layers);
     }
 

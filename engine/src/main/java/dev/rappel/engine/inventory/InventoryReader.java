@@ -271,8 +271,8 @@ public final class InventoryReader {
         return "`" + name + "` is an executable";
     }
 
-    private static Diagnostic notRun(Diagnostic program, String name) {
-        return program.note("dynamic inventory scripts are not executed")
+    private static Diagnostic notRun(Diagnostic diagnostic, String name) {
+        return diagnostic.note("dynamic inventory scripts are not executed")
                 .help("run the script manually and pass its output: `"
                         + (name.contains("/") ? "" : "./")
                         + name

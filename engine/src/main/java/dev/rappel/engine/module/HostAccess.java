@@ -27,7 +27,7 @@ public interface HostAccess {
      *
      * @param replies receives each result as it arrives; nothing more is delivered after a failure
      */
-    default void look(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
+    default void observeAll(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
         for (Script script : scripts) {
             replies.accept(run(script));
         }

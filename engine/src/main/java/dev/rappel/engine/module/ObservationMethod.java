@@ -17,7 +17,7 @@ public sealed interface ObservationMethod<S> {
     /**
      * An observation that needs more than one script, such as a query to a port through the host.
      */
-    record Direct<S>(Observer<S> look) implements ObservationMethod<S> {}
+    record Direct<S>(Observer<S> observer) implements ObservationMethod<S> {}
 
     /** A state that follows from the arguments, without querying the host. */
     record Known<S>(S state) implements ObservationMethod<S> {}

@@ -9,9 +9,9 @@ import java.util.Optional;
  * A member of a guarded service that a disruption takes down.
  *
  * @param host the host that the member runs on
- * @param rights the user that its guard runs as on that host
+ * @param privileges the user that its guard runs as on that host
  */
-public record AffectedMember(String service, ServiceMember member, String host, RunAs rights) {
+public record AffectedMember(String service, ServiceMember member, String host, RunAs privileges) {
     /** Identifies a cluster. Members that cannot be queried count as one cluster per service. */
     public record ClusterKey(String service, Optional<String> id) {}
 

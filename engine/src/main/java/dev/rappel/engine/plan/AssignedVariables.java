@@ -17,7 +17,7 @@ final class AssignedVariables {
     private final Map<String, Set<String>> hosts = new HashMap<>();
 
     /** Adds the variables that a play's tasks set. */
-    void learn(Play play) {
+    void addPlay(Play play) {
         for (Task task : play.tasks()) {
             Set<String> names = new HashSet<>(RegisteredResultBuilder.setBy(task));
             task.register().ifPresent(names::add);

@@ -271,7 +271,7 @@ final class CallBuilder<A extends Record> {
             Module<?, ?> module,
             String title,
             String on,
-            RunAs rights,
+            RunAs privileges,
             boolean changedEarlier,
             SourceSpan span,
             Supplier<SequencedMap<String, String>> excludedHosts,
@@ -298,14 +298,14 @@ final class CallBuilder<A extends Record> {
                         excludedHosts),
                 title,
                 on,
-                rights,
+                privileges,
                 changedEarlier);
     }
 
     private <S> CallResolution ready(
-            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs rights, boolean changedEarlier) {
+            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs privileges, boolean changedEarlier) {
         return new CallResolution.Ready<>(
-                module, call, title, on, rights, changedEarlier, () -> digest(on), Optional.empty());
+                module, call, title, on, privileges, changedEarlier, () -> digest(on), Optional.empty());
     }
 
     /**

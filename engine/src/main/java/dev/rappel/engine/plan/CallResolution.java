@@ -35,7 +35,7 @@ public sealed interface CallResolution {
             ModuleCall<A> call,
             String title,
             String on,
-            RunAs rights,
+            RunAs privileges,
             boolean changedEarlier,
             Supplier<String> arguments,
             Optional<ResumedCall> finished)
@@ -92,7 +92,7 @@ public sealed interface CallResolution {
         }
 
         private Ready<A, S> with(ModuleCall<A> other, Optional<ResumedCall> change) {
-            return new Ready<>(module, other, title, on, rights, changedEarlier, arguments, change);
+            return new Ready<>(module, other, title, on, privileges, changedEarlier, arguments, change);
         }
 
         /** Returns how to observe the state that this call manages. */

@@ -124,7 +124,7 @@ public final class CallResolver {
     }
 
     /** A client for a service on a host, and the user it runs as. */
-    record Client(ServiceClient service, RunAs rights) {}
+    record Client(ServiceClient service, RunAs privileges) {}
 
     /**
      * Returns the distinct service clients in a host's tasks, ignoring conditions. Tasks whose
@@ -145,7 +145,7 @@ public final class CallResolver {
                             .arguments(task.span())
                             .flatMap(ServiceClient::in)
                             .ifPresent(client -> clients.putIfAbsent(
-                                    client, new Client(client, rights(task.become(), host.name(), names))));
+                                    client, new Client(client, privileges(task.become(), host.name(), names))));
                 }
             }
         }
@@ -318,7 +318,7 @@ public final class CallResolver {
                 }
             }
         }
-        RunAs rights = rights(task.become(), on, names);
+        RunAs privileges = privileges(task.become(), on, names);
         if (builder.error().isPresent()) {
             return new CallResolution.Invalid(builder.error().get());
         }
@@ -331,7 +331,7 @@ public final class CallResolver {
                 module,
                 title(task, names),
                 on,
-                rights,
+                privileges,
                 isChangedEarlier(task, host.name()),
                 task.span(),
                 play::excludedHosts,
@@ -353,29 +353,29 @@ public final class CallResolver {
      * Returns the users that a play's tasks are certain to run as on a host; conditional, delegated
      * and {@code run_once} tasks are ignored.
      */
-    public Set<RunAs> rights(Play play, Host host) {
+    public Set<RunAs> privileges(Play play, Host host) {
         Set<RunAs> all = new LinkedHashSet<>();
         for (Task task : play.tasks()) {
             if (task.conditions().isEmpty() && task.delegateTo().isEmpty() && !task.runOnce()) {
                 NameBindings names = play.names().bindings(host, task.vars(), _ -> new NameBindings.Unknown());
-                all.add(rights(task.become(), host.name(), names));
+                all.add(privileges(task.become(), host.name(), names));
             }
         }
         return all;
     }
 
     /** Returns root if any task of the play runs as root on the host, and otherwise the login user. */
-    public RunAs privilegedRights(Play play, Host host) {
+    public RunAs elevatedPrivileges(Play play, Host host) {
         RunAs root = RunAs.of(ROOT);
         NameBindings names = play.names().bindings(host, List.of(), _ -> new NameBindings.Unknown());
         return play.tasks().stream()
                         .anyMatch(task ->
-                                rights(task.become(), host.name(), names).equals(root))
+                                privileges(task.become(), host.name(), names).equals(root))
                 ? root
                 : RunAs.LOGIN;
     }
 
-    private RunAs rights(BecomeSettings become, String on, NameBindings names) {
+    private RunAs privileges(BecomeSettings become, String on, NameBindings names) {
         Optional<ConnectionSettings> connection = Optional.ofNullable(connections.get(on));
         boolean wanted = become.wanted()
                 .orElse(becomeByDefault

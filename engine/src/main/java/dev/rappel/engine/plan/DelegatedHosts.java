@@ -32,15 +32,15 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
      * @param problems receives an error for each target that is not in the inventory
      */
     public static DelegatedHosts of(List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems) {
-        AssignedVariables told = new AssignedVariables();
+        AssignedVariables assigned = new AssignedVariables();
         SequencedMap<String, Play> hosts = new LinkedHashMap<>();
         Optional<Play> open = Optional.empty();
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
-                told.learn(play);
+                assigned.addPlay(play);
                 for (Task task : play.tasks()) {
                     if (task.delegateTo().isPresent()) {
-                        boolean complete = new DelegatedTask(play, task, inventory, told, problems).in(hosts);
+                        boolean complete = new DelegatedTask(play, task, inventory, assigned, problems).in(hosts);
                         open = complete ? open : open.or(() -> Optional.of(play));
                     }
                 }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 final class DisruptionPlanner {
     /** A planned call that interrupts or starts something. */
-    record Call(int task, int turn, CallResolution.Ready<?, ?> ready, List<Act> acts) {
+    record Call(int task, int iteration, CallResolution.Ready<?, ?> ready, List<Act> acts) {
         static boolean isRelevant(List<Act> acts) {
             return acts.stream()
                     .flatMap(act -> act.effects().stream())
@@ -51,7 +51,7 @@ final class DisruptionPlanner {
     /** Opens read-only access to a host for planning. */
     @FunctionalInterface
     interface Access {
-        HostAccess to(String host, RunAs rights) throws Failure, InterruptedException;
+        HostAccess to(String host, RunAs privileges) throws Failure, InterruptedException;
     }
 
     /** Splits a partition's hosts into ordered groups. Hosts may be reordered only within a group. */
@@ -60,7 +60,7 @@ final class DisruptionPlanner {
         List<List<String>> tiers(List<String> hosts);
     }
 
-    private record Place(String host, int task, int turn) {}
+    private record Place(String host, int task, int iteration) {}
 
     /** A member that a planned act leaves stopped. */
     private static final class Stop {
@@ -158,7 +158,7 @@ final class DisruptionPlanner {
             this.access = access;
             this.outcomes = plan.tasks().stream()
                     .map(task -> task.outlooks().stream()
-                            .collect(Collectors.toMap(TaskPlan.HostOutlook::host, TaskPlan.HostOutlook::turns)))
+                            .collect(Collectors.toMap(TaskPlan.HostOutlook::host, TaskPlan.HostOutlook::iterations)))
                     .toList();
         }
 
@@ -226,14 +226,14 @@ final class DisruptionPlanner {
                         leaders.add(host);
                     }
                 }
-                findings.put(new Place(host, call.task(), call.turn()), found);
+                findings.put(new Place(host, call.task(), call.iteration()), found);
             }
             return true;
         }
 
         private Finding find(Call call, Act act) throws Failure, InterruptedException {
             try {
-                HostAccess host = access.to(call.ready().on(), call.ready().rights());
+                HostAccess host = access.to(call.ready().on(), call.ready().privileges());
                 List<AffectedMember> members = finder.affectedBy(
                         MemberFinder.guardedTargets(act), host, play.tasks().get(call.task()), call.ready());
                 List<AffectedMember> leading = new ArrayList<>();
@@ -254,19 +254,19 @@ final class DisruptionPlanner {
         private void simulate(String host, boolean serial) throws Failure, InterruptedException {
             Map<Place, Call> own = new HashMap<>();
             calls.getOrDefault(host, List.of())
-                    .forEach(call -> own.put(new Place(host, call.task(), call.turn()), call));
+                    .forEach(call -> own.put(new Place(host, call.task(), call.iteration()), call));
             for (int task = 0; task < outcomes.size(); task++) {
-                List<PlannedOutcome> turns = outcomes.get(task).getOrDefault(host, List.of());
-                for (int turn = 0; turn < turns.size(); turn++) {
-                    Place place = new Place(host, task, turn);
+                List<PlannedOutcome> iterations = outcomes.get(task).getOrDefault(host, List.of());
+                for (int iteration = 0; iteration < iterations.size(); iteration++) {
+                    Place place = new Place(host, task, iteration);
                     Call call = own.get(place);
                     if (call != null) {
                         for (Finding finding : findings.getOrDefault(place, List.of())) {
                             simulate(place, call, finding, serial);
                         }
-                    } else if (turns.get(turn) instanceof PlannedOutcome.Later && managesServices(task)) {
+                    } else if (iterations.get(iteration) instanceof PlannedOutcome.Later && managesServices(task)) {
                         forgetStops(host, _ -> true);
-                    } else if (turns.get(turn).isUnpredictable()) {
+                    } else if (iterations.get(iteration).isUnpredictable()) {
                         stopsOn(host).forEach(stop -> stop.assumedEnded = true);
                     }
                 }
@@ -293,7 +293,7 @@ final class DisruptionPlanner {
                 if (finding.leaders().contains(member)) {
                     summary.leader = Optional.of(on);
                 }
-                HostAccess host = access.to(on, member.rights());
+                HostAccess host = access.to(on, member.privileges());
                 List<Stop> stops = stoppedByCluster.getOrDefault(member.cluster(), List.of());
                 List<Stop> certain =
                         stops.stream().filter(stop -> !stop.assumedEnded).toList();
@@ -376,10 +376,10 @@ final class DisruptionPlanner {
         private TaskPlan withBlocks(TaskPlan task) {
             return task.withOutlooks(task.outlooks().stream()
                     .map(outlook ->
-                            outlook.withTurns(IntStream.range(0, outlook.turns().size())
-                                    .mapToObj(turn -> blocked.getOrDefault(
-                                            new Place(outlook.host(), task.number(), turn),
-                                            outlook.turns().get(turn)))
+                            outlook.withIterations(IntStream.range(0, outlook.iterations().size())
+                                    .mapToObj(iteration -> blocked.getOrDefault(
+                                            new Place(outlook.host(), task.number(), iteration),
+                                            outlook.iterations().get(iteration)))
                                     .toList()))
                     .toList());
         }

@@ -21,7 +21,7 @@ public record FinishedChange(
         String host,
         int play,
         int task,
-        int turn,
+        int iteration,
         int batch,
         String title,
         ModuleUse moduleUse,
@@ -38,25 +38,25 @@ public record FinishedChange(
     /**
      * The subjects of a change that later tasks modified again, and the last iteration that did so.
      */
-    public record Reversal(List<String> subjects, int play, int task, int turn) {
+    public record Reversal(List<String> subjects, int play, int task, int iteration) {
         public Reversal {
             subjects = List.copyOf(subjects);
         }
     }
 
     /** Returns this change, marked as reversed if an act of the given later iteration modifies one of its subjects. */
-    public FinishedChange followedBy(Act later, int laterPlay, int laterTask, int laterTurn) {
+    public FinishedChange followedBy(Act later, int laterPlay, int laterTask, int laterIteration) {
         if (acts.stream().noneMatch(act -> act.subject().equals(later.subject()))) {
             return this;
         }
         List<String> subjects = Stream.concat(reversedSubjects().stream(), Stream.of(later.subject()))
                 .distinct()
                 .toList();
-        return withReversal(Optional.of(new Reversal(subjects, laterPlay, laterTask, laterTurn)));
+        return withReversal(Optional.of(new Reversal(subjects, laterPlay, laterTask, laterIteration)));
     }
 
     FinishedChange withReversal(Optional<Reversal> other) {
-        return new FinishedChange(host, play, task, turn, batch, title, moduleUse, arguments, acts, done, other);
+        return new FinishedChange(host, play, task, iteration, batch, title, moduleUse, arguments, acts, done, other);
     }
 
     private List<String> reversedSubjects() {

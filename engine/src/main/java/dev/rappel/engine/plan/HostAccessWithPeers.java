@@ -30,15 +30,15 @@ public class HostAccessWithPeers implements HostAccess {
     }
 
     /** Returns access to each host of a partition, each with the same peers. */
-    public static List<HostAccess> partitionHosts(Hosts hosts, List<String> names, RunAs rights) {
+    public static List<HostAccess> partitionHosts(Hosts hosts, List<String> names, RunAs privileges) {
         return names.stream()
                 .<HostAccess>map(name ->
                         new HostAccessWithPeers(
-                                new ReconnectingHost(hosts, name, rights), () -> partitionHosts(hosts, names, rights)) {
+                                new ReconnectingHost(hosts, name, privileges), () -> partitionHosts(hosts, names, privileges)) {
                             @Override
                             public HostAccess excludedHost(String excluded, Duration connectTimeout)
                                     throws Failure, InterruptedException {
-                                return hosts.to(excluded, rights, connectTimeout);
+                                return hosts.to(excluded, privileges, connectTimeout);
                             }
                         })
                 .toList();

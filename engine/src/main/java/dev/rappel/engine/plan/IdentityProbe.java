@@ -20,7 +20,7 @@ public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts
         boolean mayChange = plays.stream()
                 .flatMap(play -> play.tasks().stream())
                 .flatMap(task -> task.outlooks().stream())
-                .flatMap(outlook -> outlook.turns().stream())
+                .flatMap(outlook -> outlook.iterations().stream())
                 .anyMatch(PlannedOutcome::mayChange);
         if (!mayChange) {
             return List.of();
@@ -39,7 +39,7 @@ public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts
         List<HostIdentity> identities = new ArrayList<>();
         for (CallResolver.Client client : calls.clients(inventory.host(host).orElseThrow())) {
             try {
-                identities.add(new HostIdentity(host, client.service().identify(hosts.to(host, client.rights()))));
+                identities.add(new HostIdentity(host, client.service().identify(hosts.to(host, client.privileges()))));
             } catch (Failure unavailable) {
                 // Whether the service must be up is for the tasks and guards to decide.
             }

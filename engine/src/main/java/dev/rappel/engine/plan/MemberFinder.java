@@ -43,12 +43,12 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 guard.requireDataSurvives(host, targets, settings);
             }
         }
-        return find(targets, host, ready.rights(), settings);
+        return find(targets, host, ready.privileges(), settings);
     }
 
     /** All members on a host, for ordering hosts before their tasks are evaluated. */
-    public List<AffectedMember> allOn(HostAccess host, RunAs rights) throws Failure, InterruptedException {
-        return find(List.of(new Disruption.WholeHost()), host, rights, new Settings(List.of(), _ -> Optional.empty()));
+    public List<AffectedMember> allOn(HostAccess host, RunAs privileges) throws Failure, InterruptedException {
+        return find(List.of(new Disruption.WholeHost()), host, privileges, new Settings(List.of(), _ -> Optional.empty()));
     }
 
     /** The disruptions of an act that service guards must allow. */
@@ -64,7 +64,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     }
 
     private List<AffectedMember> find(
-            List<Disruption.Target> targets, HostAccess host, RunAs rights, GuardSettings settings)
+            List<Disruption.Target> targets, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
         if (targets.isEmpty() || play.allowOutage()) {
             return List.of();
@@ -72,7 +72,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
         List<AffectedMember> found = new ArrayList<>();
         for (ServiceGuard guard : calls.modules().guards()) {
             for (ServiceMember member : guard.affectedMembers(host, targets, settings)) {
-                found.add(new AffectedMember(guard.service(), member, host.name(), rights));
+                found.add(new AffectedMember(guard.service(), member, host.name(), privileges));
             }
         }
         return found;

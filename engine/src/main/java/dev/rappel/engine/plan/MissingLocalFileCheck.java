@@ -31,7 +31,7 @@ import java.util.SequencedMap;
  */
 public final class MissingLocalFileCheck {
     private final Inventory inventory;
-    private final AssignedVariables told = new AssignedVariables();
+    private final AssignedVariables assigned = new AssignedVariables();
     private final SequencedMap<String, SequencedMap<SourceSpan, TemplatedValue>> missing = new LinkedHashMap<>();
 
     private MissingLocalFileCheck(Inventory inventory) {
@@ -43,7 +43,7 @@ public final class MissingLocalFileCheck {
         MissingLocalFileCheck check = new MissingLocalFileCheck(inventory);
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
-                check.told.learn(play);
+                check.assigned.addPlay(play);
                 play.tasks().forEach(task -> check.task(play, task));
             }
         }
@@ -53,13 +53,13 @@ public final class MissingLocalFileCheck {
     }
 
     private static Diagnostic diagnostic(String path, SequencedMap<SourceSpan, TemplatedValue> places) {
-        Diagnostic told = CallBuilder.unreadable(path, places.firstEntry().getValue(), "no such file");
+        Diagnostic diagnostic = CallBuilder.unreadable(path, places.firstEntry().getValue(), "no such file");
         for (SourceSpan place : places.keySet()) {
             if (!place.equals(places.firstEntry().getKey())) {
-                told = told.related(place, "also used here");
+                diagnostic = diagnostic.related(place, "also used here");
             }
         }
-        return told;
+        return diagnostic;
     }
 
     private void task(Play play, Task task) {
@@ -83,7 +83,7 @@ public final class MissingLocalFileCheck {
     }
 
     private void file(Play play, Task task, Host host, TemplatedValue.Filled path) {
-        NameBindings names = play.names().bindings(host, task.vars(), told.on(host.name()));
+        NameBindings names = play.names().bindings(host, task.vars(), assigned.on(host.name()));
         if (task.conditions().stream().allMatch(condition -> holds(condition, names))
                 && TemplatedValueEvaluator.evaluate(path, names) instanceof EvaluationResult.Known(Value.Scalar value)
                 && isMissing(value.written(), path)) {

@@ -34,7 +34,7 @@ public final class OfflineTaskCheck {
     private final CallResolver calls;
     private final Inventory inventory;
     private final KnownSecrets secrets;
-    private final AssignedVariables told = new AssignedVariables();
+    private final AssignedVariables assigned = new AssignedVariables();
 
     private OfflineTaskCheck(CallResolver calls, Inventory inventory, KnownSecrets secrets) {
         this.calls = calls;
@@ -53,7 +53,7 @@ public final class OfflineTaskCheck {
         List<Diagnostic> invalid = new ArrayList<>();
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
-                check.told.learn(play);
+                check.assigned.addPlay(play);
                 play.tasks().stream()
                         .filter(task -> !takesFile(task))
                         .forEach(task -> check.errors(play, task).ifPresent(invalid::add));
@@ -70,8 +70,8 @@ public final class OfflineTaskCheck {
         return play.hosts().stream()
                 .limit(1)
                 .flatMap(name -> inventory.host(name).stream())
-                .flatMap(host -> calls.iterations(play, task, host, told.on(host.name())).stream()
-                        .map(iteration -> iteration.prepare(told.on(host.name()))))
+                .flatMap(host -> calls.iterations(play, task, host, assigned.on(host.name())).stream()
+                        .map(iteration -> iteration.prepare(assigned.on(host.name()))))
                 .filter(call -> call instanceof CallResolution.Ready<?, ?> r && r.mayChangeHost())
                 .findFirst()
                 .map(_ -> Diagnostic.error(
@@ -100,7 +100,7 @@ public final class OfflineTaskCheck {
     }
 
     private Optional<Diagnostic> errors(Play play, Task task, Host host) {
-        NameBindings seen = told.on(host.name());
+        NameBindings seen = assigned.on(host.name());
         return calls.iterations(play, task, host, seen).stream()
                 .map(iteration -> iteration.prepare(seen))
                 .filter(CallResolution.Invalid.class::isInstance)
@@ -113,7 +113,7 @@ public final class OfflineTaskCheck {
     }
 
     private Diagnostic on(Play play, Task task, Host host, Diagnostic invalid) {
-        NameBindings names = play.names().bindings(host, task.vars(), told.on(host.name()));
+        NameBindings names = play.names().bindings(host, task.vars(), assigned.on(host.name()));
         Set<String> used = new TreeSet<>();
         task.conditions().forEach(condition -> used.addAll(condition.names()));
         task.arguments().values().stream()

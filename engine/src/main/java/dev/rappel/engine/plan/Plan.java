@@ -45,7 +45,7 @@ public record Plan(
         return plays.stream()
                 .flatMap(p -> p.tasks().stream())
                 .flatMap(t -> t.outlooks().stream())
-                .flatMap(o -> o.turns().stream());
+                .flatMap(o -> o.iterations().stream());
     }
 
     /** Whether a run is known to change anything. */

@@ -152,10 +152,10 @@ public final class PlanDifference {
         TaskPlan task = after.tasks().get(number);
         String host = now.host();
         List<Act> roleActs = task.outlooks().stream()
-                .flatMap(outlook -> acts(outlook.turns()).stream())
+                .flatMap(outlook -> acts(outlook.iterations()).stream())
                 .filter(Act::followsRole)
                 .toList();
-        List<Act> needed = acts(now.turns()).stream()
+        List<Act> needed = acts(now.iterations()).stream()
                 .filter(act -> !RoleApproval.covers(before, saved, host, act))
                 .toList();
         Predicate<List<PlannedOutcome>> approves = outcomes -> {
@@ -167,14 +167,14 @@ public final class PlanDifference {
                     .filter(act -> !act.followsRole()
                             && roleActs.stream().noneMatch(role -> ActSignature.sameTarget(role, act)))
                     .toList();
-            return (isLater(outcomes) || !isLater(now.turns())) && areSame(planned, needed);
+            return (isLater(outcomes) || !isLater(now.iterations())) && areSame(planned, needed);
         };
         if (saved.on(host).isEmpty()) {
             // A run_once task runs on the first host of its batch, which may differ from the saved
             // plan's.
-            return saved.outlooks().stream().map(TaskPlan.HostOutlook::turns).anyMatch(approves);
+            return saved.outlooks().stream().map(TaskPlan.HostOutlook::iterations).anyMatch(approves);
         }
-        if (approves.test(saved.turns(host))) {
+        if (approves.test(saved.iterations(host))) {
             return true;
         }
         List<PlannedOutcome> ofLastHost = RoleApproval.ofLastHost(before, saved);

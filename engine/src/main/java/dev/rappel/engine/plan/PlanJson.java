@@ -127,8 +127,8 @@ public final class PlanJson {
         for (TaskPlan.HostOutlook host : task.outlooks()) {
             ObjectNode one = hosts.addObject();
             one.put("host", host.host());
-            ArrayNode turns = one.putArray("turns");
-            host.turns().forEach(t -> turns.add(outcome(t)));
+            ArrayNode iterations = one.putArray("turns");
+            host.iterations().forEach(t -> iterations.add(outcome(t)));
         }
         return node;
     }

@@ -121,8 +121,8 @@ public final class Planner {
                 new MemberFinder(calls, play, values),
                 partitions,
                 disruptingCalls,
-                (host, rights) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
-                        .wrap(hosts.to(host, rights), rights, () -> together(host, rights, partitions), unreachable),
+                (host, privileges) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
+                        .wrap(hosts.to(host, privileges), privileges, () -> together(host, privileges, partitions), unreachable),
                 partition -> tiers(play, partition));
     }
 
@@ -165,17 +165,17 @@ public final class Planner {
                 .map(g -> calls.runOnceHost(play, task, hosts(g), values).name())
                 .toList();
         boolean afterChanges = changes;
-        List<HostIterations> hostTurns =
-                parallel.map(executors, host -> turns(play, task, number, host, partitions, prefetch, afterChanges));
+        List<HostIterations> hostIterations =
+                parallel.map(executors, host -> planIterations(play, task, number, host, partitions, prefetch, afterChanges));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
-        hostTurns.forEach(host -> host.acts()
+        hostIterations.forEach(host -> host.acts()
                 .forEach((on, acts) ->
                         planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
-        List<List<PlannedCallResult>> turns =
-                hostTurns.stream().map(HostIterations::turns).toList();
+        List<List<PlannedCallResult>> iterations =
+                hostIterations.stream().map(HostIterations::iterations).toList();
         List<TaskPlan.HostOutlook> outlooks = new ArrayList<>();
         for (int i = 0; i < executors.size(); i++) {
-            List<PlannedCallResult> own = turns.get(i);
+            List<PlannedCallResult> own = iterations.get(i);
             outlooks.add(new TaskPlan.HostOutlook(
                     executors.get(i),
                     own.stream().map(PlannedCallResult::outcome).toList()));
@@ -185,7 +185,7 @@ public final class Planner {
             boolean kept = new TaskEvaluation(play, task, executor, values.bindings(executor.name())).keepsRegistered();
             for (Host host : hosts(groups.get(i))) {
                 if (!host.name().equals(executor.name())) { // the executor was updated per iteration
-                    own.forEach(call -> learn(task, host.name(), call));
+                    own.forEach(call -> recordResult(task, host.name(), call));
                 }
                 if (!kept) {
                     new TaskEvaluation(play, task, host, values.bindings(host.name()))
@@ -193,9 +193,9 @@ public final class Planner {
                 }
             }
         }
-        printsMessages |= turns.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
-        changes |= outlooks.stream().flatMap(o -> o.turns().stream()).anyMatch(PlannedOutcome::changes);
-        unpredictable |= outlooks.stream().flatMap(o -> o.turns().stream()).anyMatch(PlannedOutcome::isUnpredictable);
+        printsMessages |= iterations.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
+        changes |= outlooks.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
+        unpredictable |= outlooks.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::isUnpredictable);
         return new TaskPlan(
                 number,
                 title(play, task, executors),
@@ -279,9 +279,9 @@ public final class Planner {
      *
      * @param acts the acts, by the host that they run on
      */
-    private record HostIterations(List<PlannedCallResult> turns, Map<String, List<PrecedingAct>> acts) {}
+    private record HostIterations(List<PlannedCallResult> iterations, Map<String, List<PrecedingAct>> acts) {}
 
-    private HostIterations turns(
+    private HostIterations planIterations(
             Play play,
             Task task,
             int number,
@@ -293,7 +293,7 @@ public final class Planner {
         Host host = inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
         HostIterations all = new HostIterations(new ArrayList<>(), new HashMap<>());
         PrefetchedHost prefetched = prefetch.at(host);
-        for (CallResolver.Iteration iteration : prefetched.turns(play, task, calls)) {
+        for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
             CallResolution resolved = iteration.prepare(values.bindings(name));
             PlannedCallResult call = switch (resolved) {
                 case CallResolution.Ready<?, ?> ready ->
@@ -311,10 +311,10 @@ public final class Planner {
                     && DisruptionPlanner.Call.isRelevant(outcome.acts())) {
                 disruptingCalls
                         .computeIfAbsent(name, _ -> new ArrayList<>())
-                        .add(new DisruptionPlanner.Call(number, all.turns().size(), ready, outcome.acts()));
+                        .add(new DisruptionPlanner.Call(number, all.iterations().size(), ready, outcome.acts()));
             }
-            learn(task, name, call);
-            all.turns().add(call);
+            recordResult(task, name, call);
+            all.iterations().add(call);
         }
         return all;
     }
@@ -350,9 +350,9 @@ public final class Planner {
         PlannedCallResult.Before before =
                 new PlannedCallResult.Before(earlier, afterChanges, unpredictable, () -> usesEarlier(play, task, host));
         HostObserver.Host on = () -> prefetched.wrap(
-                hosts.to(ready.on(), ready.rights()),
-                ready.rights(),
-                () -> together(ready.on(), ready.rights(), partitions),
+                hosts.to(ready.on(), ready.privileges()),
+                ready.privileges(),
+                () -> together(ready.on(), ready.privileges(), partitions),
                 unreachable);
         PlannedCallResult call = PlannedCallResult.plan(
                 ready,
@@ -366,12 +366,12 @@ public final class Planner {
         return call;
     }
 
-    private List<HostAccess> together(String host, RunAs rights, HostPartitions partitions) {
-        return HostAccessWithPeers.partitionHosts(hosts, partitions.partitionOf(host), rights);
+    private List<HostAccess> together(String host, RunAs privileges, HostPartitions partitions) {
+        return HostAccessWithPeers.partitionHosts(hosts, partitions.partitionOf(host), privileges);
     }
 
     /** Makes an iteration's facts and variables visible to later iterations and tasks. */
-    private void learn(Task task, String host, PlannedCallResult call) {
+    private void recordResult(Task task, String host, PlannedCallResult call) {
         if (call.facts().isPresent()) {
             call.facts().get().forEach((name, value) -> values.put(host, name, value));
         } else {

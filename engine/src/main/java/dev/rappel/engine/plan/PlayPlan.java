@@ -46,7 +46,7 @@ public record PlayPlan(
         if (!clusters.isEmpty()) {
             for (TaskPlan task : tasks) {
                 for (TaskPlan.HostOutlook outlook : task.outlooks()) {
-                    if (outlook.turns().stream().anyMatch(PlayPlan::starts)) {
+                    if (outlook.iterations().stream().anyMatch(PlayPlan::starts)) {
                         lastStart.put(outlook.host(), task.number());
                     }
                 }
@@ -61,7 +61,7 @@ public record PlayPlan(
         return allowsOutage
                 || tasks.stream()
                         .flatMap(task -> task.outlooks().stream())
-                        .flatMap(outlook -> outlook.turns().stream())
+                        .flatMap(outlook -> outlook.iterations().stream())
                         .flatMap(outcome -> outcome.changingActs().stream())
                         .anyMatch(Act::causesOutage);
     }

@@ -32,18 +32,18 @@ final class PrefetchedHost {
 
     /**
      * @param version the modification count of the learned values when the iterations were resolved
-     * @param turns the resolved iterations, by task
+     * @param iterations the resolved iterations, by task
      * @param answers the script results, by user and script; empty if the script must run again
      */
     private record Prefetched(
-            long version, Map<Task, List<ResolvedIteration>> turns, Map<ScriptKey, PendingResult> answers) {
+            long version, Map<Task, List<ResolvedIteration>> iterations, Map<ScriptKey, PendingResult> answers) {
         static final Prefetched NOTHING = new Prefetched(-1, Map.of(), Map.of());
     }
 
     /** An iteration and its resolution at prefetch time. */
-    private record ResolvedIteration(CallResolver.Iteration turn, CallResolution prepared) {}
+    private record ResolvedIteration(CallResolver.Iteration iteration, CallResolution prepared) {}
 
-    private record ScriptKey(RunAs rights, Script script) {}
+    private record ScriptKey(RunAs privileges, Script script) {}
 
     private static final class PendingResult extends CompletableFuture<Optional<ScriptResult>> {}
 
@@ -70,28 +70,28 @@ final class PrefetchedHost {
 
     private void fetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts) throws InterruptedException {
         long then = values.changes();
-        Map<Task, List<ResolvedIteration>> turns = new HashMap<>();
+        Map<Task, List<ResolvedIteration>> iterations = new HashMap<>();
         SequencedMap<ScriptKey, PendingResult> answers = new LinkedHashMap<>();
         for (Task task : tasks) {
             List<ResolvedIteration> all = new ArrayList<>();
-            for (CallResolver.Iteration turn : calls.iterations(play, task, host, values.bindings(host.name()))) {
-                CallResolution prepared = turn.prepare(values.bindings(host.name()));
-                all.add(new ResolvedIteration(turn, prepared));
+            for (CallResolver.Iteration iteration : calls.iterations(play, task, host, values.bindings(host.name()))) {
+                CallResolution prepared = iteration.prepare(values.bindings(host.name()));
+                all.add(new ResolvedIteration(iteration, prepared));
                 scriptOf(prepared).ifPresent(a -> answers.put(a, new PendingResult()));
             }
-            turns.put(task, all);
+            iterations.put(task, all);
         }
-        workedOut.complete(new Prefetched(then, turns, answers));
+        workedOut.complete(new Prefetched(then, iterations, answers));
         Map<RunAs, List<ScriptKey>> byUser = new LinkedHashMap<>();
         answers.sequencedKeySet()
-                .forEach(a -> byUser.computeIfAbsent(a.rights(), _ -> new ArrayList<>())
+                .forEach(a -> byUser.computeIfAbsent(a.privileges(), _ -> new ArrayList<>())
                         .add(a));
         for (var same : byUser.entrySet()) {
             Iterator<PendingResult> next =
                     same.getValue().stream().map(answers::get).iterator();
             try {
                 hosts.to(host.name(), same.getKey())
-                        .look(
+                        .observeAll(
                                 same.getValue().stream().map(ScriptKey::script).toList(),
                                 reply -> next.next().complete(Optional.of(reply)));
             } catch (Failure failure) {
@@ -109,12 +109,12 @@ final class PrefetchedHost {
      * Returns the script to prefetch for a call. Shared observations are skipped, as they have
      * their own cache.
      */
-    private Optional<ScriptKey> scriptOf(CallResolution turn) {
-        return turn instanceof CallResolution.Ready<?, ?> ready
+    private Optional<ScriptKey> scriptOf(CallResolution resolution) {
+        return resolution instanceof CallResolution.Ready<?, ?> ready
                         && ready.on().equals(host.name())
                         && ready.observe() instanceof ObservationMethod.Scripted<?> s
                         && !(s.script().impact() instanceof Script.Impact.Shared)
-                ? Optional.of(new ScriptKey(ready.rights(), s.script()))
+                ? Optional.of(new ScriptKey(ready.privileges(), s.script()))
                 : Optional.empty();
     }
 
@@ -122,16 +122,16 @@ final class PrefetchedHost {
      * Returns a task's iterations, reusing their prefetched resolutions unless a learned value has
      * changed since.
      */
-    List<CallResolver.Iteration> turns(Play play, Task task, CallResolver calls) throws InterruptedException {
+    List<CallResolver.Iteration> iterations(Play play, Task task, CallResolver calls) throws InterruptedException {
         Prefetched known = await(workedOut);
-        List<ResolvedIteration> turns = known.turns().get(task);
-        if (turns == null || known.version() != values.changes()) {
+        List<ResolvedIteration> iterations = known.iterations().get(task);
+        if (iterations == null || known.version() != values.changes()) {
             return calls.iterations(play, task, host, values.bindings(host.name()));
         }
-        return turns.stream()
+        return iterations.stream()
                 .<CallResolver.Iteration>map(w -> seen -> known.version() == values.changes()
                         ? w.prepared()
-                        : w.turn().prepare(seen))
+                        : w.iteration().prepare(seen))
                 .toList();
     }
 
@@ -139,7 +139,7 @@ final class PrefetchedHost {
      * Wraps host access for planning, so that prefetched scripts return their cached results instead of running
      * again.
      */
-    HostAccess wrap(HostAccess access, RunAs rights, HostAccessWithPeers.Peers together, List<String> unreachable) {
+    HostAccess wrap(HostAccess access, RunAs privileges, HostAccessWithPeers.Peers together, List<String> unreachable) {
         return new HostAccessWithPeers(access, together) {
             @Override
             public List<String> unreachableHosts() {
@@ -153,7 +153,7 @@ final class PrefetchedHost {
 
             @Override
             public ScriptResult run(Script script) throws Failure, InterruptedException {
-                PendingResult answer = await(workedOut).answers().get(new ScriptKey(rights, script));
+                PendingResult answer = await(workedOut).answers().get(new ScriptKey(privileges, script));
                 Optional<ScriptResult> reply =
                         answer == null || !name().equals(host.name()) ? Optional.empty() : reply(answer);
                 return reply.isPresent() ? reply.get() : super.run(script);

@@ -19,12 +19,12 @@ import java.util.Optional;
 public final class ReconnectingHost implements HostAccess {
     private final Hosts hosts;
     private final String name;
-    private final RunAs rights;
+    private final RunAs privileges;
 
-    public ReconnectingHost(Hosts hosts, String name, RunAs rights) {
+    public ReconnectingHost(Hosts hosts, String name, RunAs privileges) {
         this.hosts = hosts;
         this.name = name;
-        this.rights = rights;
+        this.privileges = privileges;
     }
 
     @Override
@@ -34,26 +34,26 @@ public final class ReconnectingHost implements HostAccess {
 
     @Override
     public ScriptResult run(Script script) throws Failure, InterruptedException {
-        return hosts.to(name, rights).run(script);
+        return hosts.to(name, privileges).run(script);
     }
 
     @Override
     public void upload(Upload upload) throws Failure, InterruptedException {
-        hosts.to(name, rights).upload(upload);
+        hosts.to(name, privileges).upload(upload);
     }
 
     @Override
     public Optional<byte[]> read(String path, long limit) throws Failure, InterruptedException {
-        return hosts.to(name, rights).read(path, limit);
+        return hosts.to(name, privileges).read(path, limit);
     }
 
     @Override
     public ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException {
-        return hosts.to(name, rights).connect(address, port, deadline);
+        return hosts.to(name, privileges).connect(address, port, deadline);
     }
 
     @Override
     public ConnectionCache connectionCache() throws Failure, InterruptedException {
-        return hosts.to(name, rights).connectionCache();
+        return hosts.to(name, privileges).connectionCache();
     }
 }

@@ -22,7 +22,7 @@ final class ResumeStateJson {
                     .put("host", change.host())
                     .put("play", change.play())
                     .put("task", change.task())
-                    .put("turn", change.turn())
+                    .put("turn", change.iteration())
                     .put("batch", change.batch());
             one.set("title", values.text(change.title()));
             one.putObject("module")
@@ -55,7 +55,7 @@ final class ResumeStateJson {
     private static void write(FinishedChange.Reversal reversal, ObjectNode node, ValueJson values) {
         ArrayNode subjects = node.putArray("subjects");
         reversal.subjects().forEach(subject -> subjects.add(values.text(subject)));
-        node.put("play", reversal.play()).put("task", reversal.task()).put("turn", reversal.turn());
+        node.put("play", reversal.play()).put("task", reversal.task()).put("turn", reversal.iteration());
     }
 
     static ResumeState read(JsonNode node) {

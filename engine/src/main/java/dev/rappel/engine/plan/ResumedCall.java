@@ -14,10 +14,10 @@ public record ResumedCall(FinishedChange change, Predicate<String> startedEarlie
      * or reload cannot have picked up those modifications. Acts delegated by hosts that had not started the play do
      * not count: they would have followed the change in an uninterrupted run too.
      *
-     * @param program whether the change ran a program, such as a migration, that may not be safe to repeat
+     * @param ranCommand whether the change ran a program, such as a migration, that may not be safe to repeat
      */
-    boolean isOutdatedBy(List<PrecedingAct> earlier, boolean program) {
-        return (!program || change.interrupts())
+    boolean isOutdatedBy(List<PrecedingAct> earlier, boolean ranCommand) {
+        return (!ranCommand || change.interrupts())
                 && earlier.stream()
                         .filter(act -> act.host().equals(change.host())
                                 || act.play() < change.play()

@@ -68,7 +68,7 @@ final class ResumedTasks {
             return Optional.empty();
         }
         return finishedByHost.getOrDefault(host, List.of()).reversed().stream()
-                .filter(change -> change.turn() == iteration && isSameTask(change, position, title))
+                .filter(change -> change.iteration() == iteration && isSameTask(change, position, title))
                 .filter(change -> change.arguments()
                         .map(digest -> digest.equals(call.arguments().get()))
                         // Only its name distinguishes one arbitrary command from another.

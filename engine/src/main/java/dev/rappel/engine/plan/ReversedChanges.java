@@ -47,16 +47,16 @@ final class ReversedChanges {
             FinishedChange change, int index, List<PlayPlan> plays, Predicate<TaskPlan> ignored) {
         FinishedChange.Reversal reversal = change.reversal().orElseThrow();
         int moved = reversal.play() == change.play() ? index - change.task() : 0;
-        int[] first = {change.play(), index, change.turn()};
-        int[] last = {reversal.play(), reversal.task() + moved, reversal.turn()};
+        int[] first = {change.play(), index, change.iteration()};
+        int[] last = {reversal.play(), reversal.task() + moved, reversal.iteration()};
         for (PlayPlan play : plays) {
             for (TaskPlan task : play.tasks()) {
-                List<PlannedOutcome> outcomes = ignored.test(task) ? List.of() : task.turns(change.host());
-                for (int turn = 0; turn < outcomes.size(); turn++) {
-                    int[] position = {play.number(), task.number(), turn};
+                List<PlannedOutcome> outcomes = ignored.test(task) ? List.of() : task.iterations(change.host());
+                for (int iteration = 0; iteration < outcomes.size(); iteration++) {
+                    int[] position = {play.number(), task.number(), iteration};
                     if (Arrays.compare(first, position) < 0
                             && Arrays.compare(position, last) <= 0
-                            && isWork(outcomes.get(turn))) {
+                            && isWork(outcomes.get(iteration))) {
                         return true;
                     }
                 }

@@ -16,10 +16,10 @@ public final class RoleApproval {
      */
     public static boolean covers(PlayPlan play, TaskPlan task, String host, Act act) {
         return act.followsRole()
-                && (play.tasks().stream().flatMap(t -> t.turns(host).stream()).anyMatch(PlannedOutcome::mayChange)
+                && (play.tasks().stream().flatMap(t -> t.iterations(host).stream()).anyMatch(PlannedOutcome::mayChange)
                         || task.outlooks().stream()
-                                .flatMap(outlook -> outlook.turns().stream())
-                                .flatMap(turn -> turn.changingActs().stream())
+                                .flatMap(outlook -> outlook.iterations().stream())
+                                .flatMap(iteration -> iteration.changingActs().stream())
                                 .anyMatch(planned -> ActSignature.sameTarget(planned, act)));
     }
 
@@ -35,8 +35,8 @@ public final class RoleApproval {
         String last = play.hosts().getLast();
         boolean othersSkipped = task.outlooks().stream()
                 .filter(outlook -> !outlook.host().equals(last))
-                .flatMap(outlook -> outlook.turns().stream())
+                .flatMap(outlook -> outlook.iterations().stream())
                 .allMatch(PlannedOutcome.Skipped.class::isInstance);
-        return othersSkipped ? task.turns(last) : List.of();
+        return othersSkipped ? task.iterations(last) : List.of();
     }
 }

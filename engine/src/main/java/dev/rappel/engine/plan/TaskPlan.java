@@ -39,14 +39,14 @@ public record TaskPlan(
 
     /**
      * @param host the host that the task runs for
-     * @param turns one outcome per iteration
+     * @param iterations one outcome per iteration
      */
-    public record HostOutlook(String host, List<PlannedOutcome> turns) {
+    public record HostOutlook(String host, List<PlannedOutcome> iterations) {
         public HostOutlook {
-            turns = List.copyOf(turns);
+            iterations = List.copyOf(iterations);
         }
 
-        HostOutlook withTurns(List<PlannedOutcome> others) {
+        HostOutlook withIterations(List<PlannedOutcome> others) {
             return new HostOutlook(host, others);
         }
     }
@@ -54,8 +54,8 @@ public record TaskPlan(
     /** Whether the task waits for user input. */
     public boolean asks() {
         return outlooks.stream()
-                .flatMap(o -> o.turns().stream())
-                .anyMatch(turn -> turn instanceof PlannedOutcome.Acts(var acts, var _, var _)
+                .flatMap(o -> o.iterations().stream())
+                .anyMatch(iteration -> iteration instanceof PlannedOutcome.Acts(var acts, var _, var _)
                         && acts.stream().anyMatch(a -> a.kind() == Act.Kind.ASK));
     }
 
@@ -68,7 +68,7 @@ public record TaskPlan(
     }
 
     /** The outcomes on a host; none if the task was not planned there. */
-    public List<PlannedOutcome> turns(String host) {
-        return on(host).map(HostOutlook::turns).orElse(List.of());
+    public List<PlannedOutcome> iterations(String host) {
+        return on(host).map(HostOutlook::iterations).orElse(List.of());
     }
 }

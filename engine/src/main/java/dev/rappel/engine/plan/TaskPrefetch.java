@@ -46,14 +46,14 @@ final class TaskPrefetch implements AutoCloseable {
         }
         fetcher = Thread.ofVirtual()
                 .name("ahead")
-                .start(() -> look(forks, one -> one.prefetch(play, perHost, calls, access)));
+                .start(() -> prefetch(forks, one -> one.prefetch(play, perHost, calls, access)));
     }
 
     private interface HostAction {
         void at(PrefetchedHost host) throws InterruptedException;
     }
 
-    private void look(int forks, HostAction action) {
+    private void prefetch(int forks, HostAction action) {
         try {
             List<PrefetchedHost> all = List.copyOf(hosts.values());
             var _ = new Parallel(forks).each(all, host -> {

@@ -7,7 +7,7 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
-import dev.rappel.engine.text.TerminalCapabilities.Ink;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.DurationText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,13 +62,13 @@ public final class EventText {
             case Event.RunStarted started -> started(started);
             case Event.PlayStarted started -> {
                 play = started.play();
-                yield List.of("", style.paint(Ink.BOLD, started.title()));
+                yield List.of("", style.paint(TextStyle.BOLD, started.title()));
             }
             case Event.OrderDecided order -> order(order);
             case Event.BatchStarted batch ->
                 verbose ? List.of(part(batch.part()) + "next: " + names(batch.hosts())) : List.of();
             case Event.BatchEnded batch ->
-                verbose && batch.well()
+                verbose && batch.succeeded()
                         ? List.of("done: " + names(batch.hosts()) + "  " + OutputSanitizer.time(batch.took()))
                         : List.of();
             case Event.Message(var _, TaskPlace place, String text, int verbosity) ->
@@ -78,17 +78,17 @@ public final class EventText {
             case Event.TaskEnded ended -> ended(ended);
             case Event.TaskFailed(var _, TaskPlace place, Failure failure) -> failed(place, failure);
             case Event.UndoStarted(var _, String host, int acts) ->
-                List.of(mark(Ink.WARNING, "▸") + host(host) + "  rolling back " + QuantityText.count(acts, "change"));
+                List.of(mark(TextStyle.WARNING, "▸") + host(host) + "  rolling back " + QuantityText.count(acts, "change"));
             case Event.UndoEnded ended -> undone(ended);
             case Event.SoakStarted(var _, int _, var time) ->
-                List.of(mark(Ink.FAINT, "▸") + "watching for " + DurationText.print(time));
+                List.of(mark(TextStyle.FAINT, "▸") + "watching for " + DurationText.print(time));
             case Event.LeftoversStopped(var _, String host, List<String> ended) ->
-                List.of(mark(Ink.WARNING, "▸")
+                List.of(mark(TextStyle.WARNING, "▸")
                         + host(host)
                         + "  stopped processes left behind by an earlier run: "
                         + plain(String.join("; ", ended)));
             case Event.StopRequested _ ->
-                List.of(mark(Ink.WARNING, "▸")
+                List.of(mark(TextStyle.WARNING, "▸")
                         + "stopping: finishing the current step (press Ctrl-C again to stop immediately)");
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
@@ -122,7 +122,7 @@ public final class EventText {
                         .max()
                         .orElse(0));
         return List.of(
-                style.paint(Ink.BOLD, "run") + "  " + plain(started.run()) + "   journal " + plain(started.journal()));
+                style.paint(TextStyle.BOLD, "run") + "  " + plain(started.run()) + "   journal " + plain(started.journal()));
     }
 
     private List<String> order(Event.OrderDecided order) {
@@ -133,7 +133,7 @@ public final class EventText {
                 order.last().isEmpty() || order.last().size() == order.hosts().size()
                         ? ""
                         : "   last: " + names(order.last());
-        return List.of(style.paint(Ink.FAINT, part(order.part()) + "order: " + names(order.hosts()) + last));
+        return List.of(style.paint(TextStyle.FAINT, part(order.part()) + "order: " + names(order.hosts()) + last));
     }
 
     private String part(Optional<String> part) {
@@ -142,7 +142,7 @@ public final class EventText {
 
     private List<String> message(TaskPlace place, String text) {
         List<String> lines = new ArrayList<>();
-        String lead = mark(Ink.UNKNOWN, "·") + host(place.host()) + "  ";
+        String lead = mark(TextStyle.UNKNOWN, "·") + host(place.host()) + "  ";
         for (String line : style.text(text).lines().toList()) {
             lines.add(lead + line);
             lead = " ".repeat(OutputSanitizer.width(lead));
@@ -155,8 +155,8 @@ public final class EventText {
         String about = plain(guarded.act().subject());
         return switch (guarded.verdict()) {
             case GuardVerdict.Allowed allowed ->
-                verbose ? List.of(mark(Ink.FAINT, "=") + head + about + " may be interrupted") : List.of();
-            case GuardVerdict.Denied denied -> List.of(mark(Ink.ERROR, "x") + head + plain(denied.why()));
+                verbose ? List.of(mark(TextStyle.FAINT, "=") + head + about + " may be interrupted") : List.of();
+            case GuardVerdict.Denied denied -> List.of(mark(TextStyle.ERROR, "x") + head + plain(denied.why()));
         };
     }
 
@@ -182,16 +182,16 @@ public final class EventText {
         }
         return switch (ended.end()) {
             case CHANGED ->
-                List.of(mark(Ink.CHANGED, "✓")
+                List.of(mark(TextStyle.CHANGED, "✓")
                         + place(place)
                         + tail(note.isEmpty() ? done(place, String.join("; ", done)) : note)
                         + took);
             case SAME ->
                 verbose || !note.isEmpty()
-                        ? List.of(mark(Ink.ADDED, "=") + place(place) + tail(note) + took)
+                        ? List.of(mark(TextStyle.ADDED, "=") + place(place) + tail(note) + took)
                         : List.of();
             case SKIPPED ->
-                verbose ? List.of(style.paint(Ink.FAINT, mark(Ink.FAINT, "-") + place(place) + tail(note))) : List.of();
+                verbose ? List.of(style.paint(TextStyle.FAINT, mark(TextStyle.FAINT, "-") + place(place) + tail(note))) : List.of();
             // Already printed for TaskFailed.
             case FAILED -> List.of();
         };
@@ -210,7 +210,7 @@ public final class EventText {
         reported.add(failure.what());
         List<String> lines = new ArrayList<>();
         Optional<String> where = Optional.ofNullable(unnamed.get(List.of(place.play(), place.task())));
-        lines.add(mark(Ink.ERROR, "✗")
+        lines.add(mark(TextStyle.ERROR, "✗")
                 + place(place)
                 + where.map(w -> "  (" + plain(w) + ")").orElse(""));
         failures.lines("", failure).forEach(l -> lines.add("     " + l));
@@ -230,7 +230,7 @@ public final class EventText {
         String took = "  " + OutputSanitizer.time(ended.took());
         if (ended.stuck().isEmpty()) {
             boolean earlier = changed.getOrDefault(ended.host(), play) < play;
-            return List.of(mark(Ink.ADDED, "✓")
+            return List.of(mark(TextStyle.ADDED, "✓")
                     + host(ended.host())
                     + "  rolled back"
                     + (earlier ? " to its state before this play" : "")
@@ -242,14 +242,14 @@ public final class EventText {
                     + took);
         }
         List<String> lines = new ArrayList<>();
-        lines.add(mark(Ink.ERROR, "✗") + host(ended.host()) + "  could not be rolled back" + took);
+        lines.add(mark(TextStyle.ERROR, "✗") + host(ended.host()) + "  could not be rolled back" + took);
         failures.lines("", ended.stuck().get()).forEach(l -> lines.add("     " + l));
         return lines;
     }
 
     private List<String> backgroundEnded(Event.BackgroundEnded background) {
         List<String> lines = new ArrayList<>();
-        String lead = " " + style.paint(Ink.BOLD, background.name()) + "  ";
+        String lead = " " + style.paint(TextStyle.BOLD, background.name()) + "  ";
         for (String line : background.summary()) {
             lines.add(lead + style.line(line));
             lead = " ".repeat(OutputSanitizer.width(lead));
@@ -266,8 +266,8 @@ public final class EventText {
         return text.isEmpty() ? "" : ": " + text;
     }
 
-    private String mark(Ink ink, String sign) {
-        return " " + OutputSanitizer.pad(style.paint(ink, sign), 1) + " ";
+    private String mark(TextStyle markStyle, String sign) {
+        return " " + OutputSanitizer.pad(style.paint(markStyle, sign), 1) + " ";
     }
 
     private String host(String host) {

@@ -22,7 +22,7 @@ public final class FailureText {
      */
     public List<String> lines(String lead, Failure failure) {
         List<String> lines = new ArrayList<>();
-        lines.add(style.paint(TerminalCapabilities.Ink.BOLD, lead + failure.what()));
+        lines.add(style.paint(TerminalCapabilities.TextStyle.BOLD, lead + failure.what()));
         addIndented("  why:  ", failure.why(), lines);
         List<String> evidence = failure.evidence();
         int skipped = Math.max(0, evidence.size() - MAX_EVIDENCE_LINES);
@@ -58,7 +58,7 @@ public final class FailureText {
             failures.forEach(f -> lines.addAll(lines("- ", f)));
             return lines;
         }
-        failures.forEach(f -> lines.add(style.paint(TerminalCapabilities.Ink.BOLD, "- " + f.what())));
+        failures.forEach(f -> lines.add(style.paint(TerminalCapabilities.TextStyle.BOLD, "- " + f.what())));
         Failure first = failures.getFirst();
         addIndented("  why:  ", first.why(), lines);
         first.evidence().forEach(line -> lines.add("        | " + style.text(line)));

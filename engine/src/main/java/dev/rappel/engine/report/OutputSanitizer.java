@@ -25,8 +25,8 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
     }
 
     /** Sanitizes untrusted text and colours it. */
-    public String paint(TerminalCapabilities.Ink ink, String text) {
-        return terminal.paint(ink, text(text));
+    public String paint(TerminalCapabilities.TextStyle style, String text) {
+        return terminal.paint(style, text(text));
     }
 
     /** Replaces Rappel's Unicode symbols with ASCII equivalents if the output cannot encode them. */

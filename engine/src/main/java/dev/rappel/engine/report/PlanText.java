@@ -7,7 +7,7 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.QuantityText;
-import dev.rappel.engine.text.TerminalCapabilities.Ink;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -62,8 +62,8 @@ public final class PlanText {
             String hosts = QuantityText.count(hosts(plan), "host");
             // If every task was skipped, nothing was checked, so do not claim "up to date".
             return plan.outlooks().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
-                    ? style.paint(Ink.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
-                    : style.paint(Ink.BOLD, "Nothing to do.") + style.text(" No task applies to the " + hosts + ".");
+                    ? style.paint(TextStyle.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
+                    : style.paint(TextStyle.BOLD, "Nothing to do.") + style.text(" No task applies to the " + hosts + ".");
         }
         StringBuilder end = new StringBuilder("Plan: ");
         end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
@@ -72,9 +72,9 @@ public final class PlanText {
         if (later && !plan.changes()) {
             end.append(" Some outcomes are only known at run time.");
         }
-        StringBuilder line = new StringBuilder(style.paint(Ink.BOLD, end.toString()));
+        StringBuilder line = new StringBuilder(style.paint(TextStyle.BOLD, end.toString()));
         if (plan.plays().stream().anyMatch(PlayPlan::allowsOutage)) {
-            line.append("  ").append(style.paint(Ink.ERROR, "OUTAGE ALLOWED."));
+            line.append("  ").append(style.paint(TextStyle.ERROR, "OUTAGE ALLOWED."));
         }
         saved.ifPresent(file -> {
             line.append("  Saved: ").append(style.text(file));
@@ -87,7 +87,7 @@ public final class PlanText {
 
     private String head(Plan plan, Duration observing) {
         List<String> parts = new ArrayList<>();
-        parts.add(style.paint(Ink.BOLD, "plan") + "  " + style.line(plan.asked().line()));
+        parts.add(style.paint(TextStyle.BOLD, "plan") + "  " + style.line(plan.asked().line()));
         parts.add(QuantityText.count(hosts(plan), "host"));
         parts.add("observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
         return String.join("   ", parts);
@@ -95,20 +95,20 @@ public final class PlanText {
 
     private void play(PlayPlan play, List<String> lines) {
         lines.add("");
-        lines.add(style.paint(Ink.BOLD, play.title()) + style.text("   " + HostNameRanges.brief(play.hosts())));
+        lines.add(style.paint(TextStyle.BOLD, play.title()) + style.text("   " + HostNameRanges.brief(play.hosts())));
         if (!play.policy().isBlank()) {
             lines.add("  " + style.line(play.policy()));
         }
         if (play.allowsOutage()) {
             lines.add("  "
-                    + style.paint(Ink.ERROR, "! OUTAGE ALLOWED")
+                    + style.paint(TextStyle.ERROR, "! OUTAGE ALLOWED")
                     + style.text(": allow_outage turns the service guards off; clusters may lose their quorum"));
         }
         play.clusters().forEach(cluster -> cluster(cluster, lines));
         List<List<String>> blocks = play.rolls() ? byHost(play) : byTask(play);
         blocks.forEach(lines::addAll);
         if (blocks.stream().allMatch(List::isEmpty)) {
-            lines.add("  " + style.paint(Ink.FAINT, "nothing to do"));
+            lines.add("  " + style.paint(TextStyle.FAINT, "nothing to do"));
         }
     }
 
@@ -121,7 +121,7 @@ public final class PlanText {
                 .orElse("");
         lines.add("  " + style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader));
         cluster.warnings()
-                .forEach(warning -> lines.add("  " + style.paint(Ink.WARNING, "warning") + style.line(": " + warning)));
+                .forEach(warning -> lines.add("  " + style.paint(TextStyle.WARNING, "warning") + style.line(": " + warning)));
     }
 
     /** Groups the output by host, for rolling plays. */
@@ -147,7 +147,7 @@ public final class PlanText {
                 sameAs = body;
             } else {
                 blocks.add(PlannedOutcomeText.withPrefix(
-                        "  " + style.paint(Ink.BOLD, cutPad(host, hostWidth)) + "  ", body));
+                        "  " + style.paint(TextStyle.BOLD, cutPad(host, hostWidth)) + "  ", body));
             }
         }
         blocks.add(sameLines(same, sameAs, groups, hostWidth));
@@ -162,7 +162,7 @@ public final class PlanText {
         List<String> first = groups.getOrDefault(body, List.of());
         String what = groups.size() == 1 || first.isEmpty() ? "(same as above)" : "(same as " + first.getFirst() + ")";
         return List.of("  "
-                + style.paint(Ink.BOLD, OutputSanitizer.pad(HostNameRanges.brief(same), hostWidth))
+                + style.paint(TextStyle.BOLD, OutputSanitizer.pad(HostNameRanges.brief(same), hostWidth))
                 + "  "
                 + style.text(what));
     }
@@ -172,7 +172,7 @@ public final class PlanText {
         List<String> body = new ArrayList<>();
         for (TaskPlan task : play.tasks()) {
             List<String> lines =
-                    task.on(host).map(o -> outcomeText.lines(o.turns())).orElse(List.of());
+                    task.on(host).map(o -> outcomeText.lines(o.iterations())).orElse(List.of());
             body.addAll(PlannedOutcomeText.withPrefix(cutPad(task.title(), titleWidth) + "  ", lines));
         }
         return body;
@@ -202,7 +202,7 @@ public final class PlanText {
     private SequencedMap<String, List<String>> groupByLines(PlayPlan play, TaskPlan task) {
         SequencedMap<List<String>, List<String>> hosts = new LinkedHashMap<>();
         task.outlooks()
-                .forEach(o -> hosts.computeIfAbsent(outcomeText.lines(o.turns()), _ -> new ArrayList<>())
+                .forEach(o -> hosts.computeIfAbsent(outcomeText.lines(o.iterations()), _ -> new ArrayList<>())
                         .add(o.host()));
         SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
         hosts.forEach((lines, names) -> {
@@ -218,7 +218,7 @@ public final class PlanText {
     private List<String> shownTitles(PlayPlan play) {
         return play.tasks().stream()
                 .filter(t -> t.outlooks().stream()
-                        .anyMatch(o -> !outcomeText.lines(o.turns()).isEmpty()))
+                        .anyMatch(o -> !outcomeText.lines(o.iterations()).isEmpty()))
                 .map(TaskPlan::title)
                 .toList();
     }
@@ -247,7 +247,7 @@ public final class PlanText {
         plan.plays().stream()
                 .flatMap(p -> p.tasks().stream())
                 .flatMap(t -> t.outlooks().stream())
-                .filter(o -> o.turns().stream().anyMatch(PlannedOutcome::changes))
+                .filter(o -> o.iterations().stream().anyMatch(PlannedOutcome::changes))
                 .forEach(o -> hosts.add(o.host()));
         return hosts.size();
     }

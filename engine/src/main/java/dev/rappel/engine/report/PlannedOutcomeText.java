@@ -2,7 +2,7 @@ package dev.rappel.engine.report;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlannedOutcome;
-import dev.rappel.engine.text.TerminalCapabilities.Ink;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -31,11 +31,11 @@ final class PlannedOutcomeText {
     private List<String> lines(PlannedOutcome outcome) {
         return switch (outcome) {
             case PlannedOutcome.Same(Optional<String> message)
-            when message.isPresent() -> withPrefix(style.paint(Ink.UNKNOWN, "·") + " ", lines(message.get()));
-            case PlannedOutcome.Same _ -> verbose ? List.of("  " + style.paint(Ink.FAINT, "unchanged")) : List.of();
+            when message.isPresent() -> withPrefix(style.paint(TextStyle.UNKNOWN, "·") + " ", lines(message.get()));
+            case PlannedOutcome.Same _ -> verbose ? List.of("  " + style.paint(TextStyle.FAINT, "unchanged")) : List.of();
             case PlannedOutcome.Skipped(String because) ->
-                verbose ? List.of("  " + style.paint(Ink.FAINT, "skipped: " + oneLine(because))) : List.of();
-            case PlannedOutcome.Later(String because) -> List.of(style.paint(Ink.UNKNOWN, "?") + " " + known(because));
+                verbose ? List.of("  " + style.paint(TextStyle.FAINT, "skipped: " + oneLine(because))) : List.of();
+            case PlannedOutcome.Later(String because) -> List.of(style.paint(TextStyle.UNKNOWN, "?") + " " + known(because));
             case PlannedOutcome.Blocked(String what, String why, String help) -> blocked(what, why, help);
             case PlannedOutcome.Acts acts -> acts(acts);
         };
@@ -47,7 +47,7 @@ final class PlannedOutcomeText {
 
     private List<String> blocked(String what, String why, String help) {
         List<String> lines = new ArrayList<>();
-        lines.add(style.paint(Ink.ERROR, "x") + " " + style.line(what));
+        lines.add(style.paint(TextStyle.ERROR, "x") + " " + style.line(what));
         addIndented("    why:  ", why, lines);
         addIndented("    help: ", help, lines);
         return lines;
@@ -70,13 +70,13 @@ final class PlannedOutcomeText {
             act.difference().ifPresent(d -> lines.addAll(difference(d)));
         }
         if (!acts.unknown().isEmpty()) {
-            lines.add(style.paint(Ink.UNKNOWN, "?")
+            lines.add(style.paint(TextStyle.UNKNOWN, "?")
                     + " "
                     + style.line(String.join(", ", acts.unknown()))
                     + "  known after this");
         }
         acts.cannotUndo()
-                .ifPresent(why -> lines.add("  " + style.paint(Ink.WARNING, "cannot be rolled back: " + oneLine(why))));
+                .ifPresent(why -> lines.add("  " + style.paint(TextStyle.WARNING, "cannot be rolled back: " + oneLine(why))));
         return lines;
     }
 
@@ -88,10 +88,10 @@ final class PlannedOutcomeText {
 
     private String symbol(Act.Kind kind) {
         return switch (kind) {
-            case CREATE -> style.paint(Ink.ADDED, "+");
-            case CHANGE -> style.paint(Ink.CHANGED, "~");
-            case REMOVE -> style.paint(Ink.REMOVED, "-");
-            case INTERRUPT -> style.paint(Ink.WARNING, "!");
+            case CREATE -> style.paint(TextStyle.ADDED, "+");
+            case CHANGE -> style.paint(TextStyle.CHANGED, "~");
+            case REMOVE -> style.paint(TextStyle.REMOVED, "-");
+            case INTERRUPT -> style.paint(TextStyle.WARNING, "!");
             case CHECK, ASK -> "=";
         };
     }
@@ -99,7 +99,7 @@ final class PlannedOutcomeText {
     private List<String> difference(Act.Difference difference) {
         if (!(difference.before() instanceof Value.Text(String before))
                 || !(difference.after() instanceof Value.Text(String after))) {
-            return List.of("    " + style.paint(Ink.FAINT, "(not shown: contains a secret)"));
+            return List.of("    " + style.paint(TextStyle.FAINT, "(not shown: contains a secret)"));
         }
         // Mask secrets before diffing, so that the positions of changes reveal nothing.
         String maskedBefore = style.secrets().mask(before);
@@ -115,16 +115,16 @@ final class PlannedOutcomeText {
             String none = before.equals(after)
                     ? "(empty)"
                     : maskedBefore.equals(maskedAfter) ? "(only a secret changes)" : "(only line endings change)";
-            shown.add("    " + style.paint(Ink.FAINT, none));
+            shown.add("    " + style.paint(TextStyle.FAINT, none));
         }
         return shown;
     }
 
     private String coloured(String line) {
         return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
-            case '+' -> style.paint(Ink.ADDED, line);
-            case '-' -> style.paint(Ink.REMOVED, line);
-            case '@' -> style.paint(Ink.UNKNOWN, line);
+            case '+' -> style.paint(TextStyle.ADDED, line);
+            case '-' -> style.paint(TextStyle.REMOVED, line);
+            case '@' -> style.paint(TextStyle.UNKNOWN, line);
             default -> style.text(line);
         };
     }

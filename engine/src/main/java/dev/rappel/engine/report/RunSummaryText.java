@@ -5,7 +5,7 @@ import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
-import dev.rappel.engine.text.TerminalCapabilities.Ink;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -119,11 +119,11 @@ public final class RunSummaryText {
 
     private String mark(HostStatus standing) {
         return switch (standing) {
-            case DONE -> style.paint(Ink.ADDED, "✓");
-            case UNTOUCHED -> style.paint(Ink.FAINT, "-");
-            case PARTLY -> style.paint(Ink.WARNING, "~");
-            case PUT_BACK -> style.paint(Ink.WARNING, "<");
-            case STUCK, UNREACHABLE -> style.paint(Ink.ERROR, "✗");
+            case DONE -> style.paint(TextStyle.ADDED, "✓");
+            case UNTOUCHED -> style.paint(TextStyle.FAINT, "-");
+            case PARTLY -> style.paint(TextStyle.WARNING, "~");
+            case PUT_BACK -> style.paint(TextStyle.WARNING, "<");
+            case STUCK, UNREACHABLE -> style.paint(TextStyle.ERROR, "✗");
         };
     }
 
@@ -135,12 +135,12 @@ public final class RunSummaryText {
                 + " changed, "
                 + OutputSanitizer.time(ended.took());
         if (ended.failure().isEmpty()) {
-            return style.paint(Ink.ADDED, "Done.") + " " + numbers + ".";
+            return style.paint(TextStyle.ADDED, "Done.") + " " + numbers + ".";
         }
         boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
         String word =
                 stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
-        return style.paint(Ink.ERROR, word) + " " + numbers + ".";
+        return style.paint(TextStyle.ERROR, word) + " " + numbers + ".";
     }
 
     static String verdict(Failure.Kind kind) {

@@ -43,7 +43,7 @@ final class BackupCleanup {
     private boolean removeBackups(StartedChange change, List<Step> steps) throws InterruptedException {
         try {
             for (Step step : steps) {
-                Rollback.runStep(context.hosts().to(change.on(), change.rights()), change, step);
+                Rollback.runStep(context.hosts().to(change.on(), change.privileges()), change, step);
             }
             return true;
         } catch (Failure failure) {

@@ -31,19 +31,19 @@ record ConnectionLoss(String title, String on, Failure failure) {
      * Returns the failure for a host that stays unreachable, or whose interrupted command cannot be
      * killed.
      *
-     * @param away the reason why the host cannot be used
+     * @param unreachable the reason why the host cannot be used
      */
-    Failure afterFailedReconnect(StartedChange change, Failure away) {
+    Failure afterFailedReconnect(StartedChange change, Failure unreachable) {
         change.lost();
         return Failure.of(
-                        away.kind(),
+                        unreachable.kind(),
                         during()
-                                + (away.kind() == Failure.Kind.UNREACHABLE
+                                + (unreachable.kind() == Failure.Kind.UNREACHABLE
                                         ? ", and it is still unreachable"
                                         : ", and the host cannot be used"))
-                .why(failure.what() + "; then: " + away.getMessage())
-                .help(away.help())
-                .evidence(away.evidence())
+                .why(failure.what() + "; then: " + unreachable.getMessage())
+                .help(unreachable.help())
+                .evidence(unreachable.evidence())
                 .cause(failure);
     }
 

@@ -78,7 +78,7 @@ final class EarlyUpload implements AutoCloseable {
                 // Delegated tasks send their files to another host.
                 .filter(task -> play.tasks().get(task.number()).delegateTo().isEmpty())
                 .flatMap(task -> task.on(host).stream())
-                .flatMap(on -> on.turns().stream())
+                .flatMap(on -> on.iterations().stream())
                 .flatMap(outcome ->
                         outcome instanceof PlannedOutcome.Acts(var acts, var _, var _) ? acts.stream() : Stream.empty())
                 .flatMap(act -> act.steps().stream())
@@ -114,7 +114,7 @@ final class EarlyUpload implements AutoCloseable {
      */
     private HostAccess connect(String host) throws Failure, InterruptedException {
         RunAs root = RunAs.of("root");
-        boolean becomes = context.calls().rights(play, context.host(host)).contains(root);
+        boolean becomes = context.calls().privileges(play, context.host(host)).contains(root);
         return context.hosts().to(host, becomes ? root : RunAs.LOGIN);
     }
 

@@ -120,7 +120,7 @@ final class GuardCheck implements AutoCloseable {
                     number,
                     () -> context.stop()
                             .interruptibly(() -> play.canSpare(place, member, members, ServiceMember.Purpose.ACT)),
-                    remedy -> member.member().prepare(play.host(place, member.host(), member.rights()), remedy));
+                    remedy -> member.member().prepare(play.host(place, member.host(), member.privileges()), remedy));
             if (verdict instanceof GuardVerdict.Denied) {
                 return verdict;
             }

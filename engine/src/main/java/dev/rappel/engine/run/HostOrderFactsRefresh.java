@@ -83,7 +83,7 @@ final class HostOrderFactsRefresh {
         Event.TaskPlace place = new Event.TaskPlace(number, 0, 0, host, ready.title());
         S state = context.stop()
                 .interruptibly(() -> HostObserver.at(
-                        () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.rights()),
+                        () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges()),
                         module.observe(ready.call())));
         Value.MapValue facts = module.facts(state);
         for (DeclaredOutput fact : task.module().facts()) {

@@ -30,7 +30,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
      * @param queued whether the task was deferred until now
      */
     void before(Event.TaskPlace place, boolean queued) throws Failure, InterruptedException {
-        boolean first = place.turn() == 0
+        boolean first = place.iteration() == 0
                 && mayChange(place.task())
                 && IntStream.range(0, place.task()).noneMatch(this::mayChange);
         if (first) {
@@ -49,7 +49,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
         List<StartedChange> done = done();
         boolean needed = context.baselines()
                 .of(plan.number(), host.name())
-                .map(baseline -> baseline.since(done).stream().anyMatch(PlannedActs::runsProgram))
+                .map(baseline -> baseline.since(done).stream().anyMatch(PlannedActs::runsCommand))
                 .orElseGet(() -> done.stream().anyMatch(StartedChange::changesAnything));
         if (needed) {
             context.baselines()
@@ -69,7 +69,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
     }
 
     private List<PlannedOutcome> outcomes(int task) {
-        return plan.tasks().get(task).turns(host.name());
+        return plan.tasks().get(task).iterations(host.name());
     }
 
     private List<StartedChange> done() {
@@ -156,7 +156,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
                 .filter(this::isDelegated)
                 .mapToObj(plan.tasks()::get)
                 .flatMap(delegated -> delegated.outlooks().stream())
-                .flatMap(outlook -> outlook.turns().stream())
+                .flatMap(outlook -> outlook.iterations().stream())
                 .flatMap(outcome -> outcome.changingActs().stream())
                 .anyMatch(other -> other.place().equals(act.place()));
     }

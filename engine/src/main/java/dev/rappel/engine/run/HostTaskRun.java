@@ -87,7 +87,7 @@ final class HostTaskRun {
         }
         for (; !pendingIterations.isEmpty(); pendingIterations.remove(), nextIteration++) {
             context.stop().check();
-            HostResult result = turn(nextIteration, pendingIterations.element());
+            HostResult result = runIteration(nextIteration, pendingIterations.element());
             queued = result instanceof HostResult.Deferred;
             if (!(result instanceof HostResult.Succeeded)) {
                 return result;
@@ -113,7 +113,7 @@ final class HostTaskRun {
         return new TaskEvaluation(play, task, host, seen());
     }
 
-    private HostResult turn(int turn, CallResolver.Iteration iteration) throws InterruptedException {
+    private HostResult runIteration(int index, CallResolver.Iteration iteration) throws InterruptedException {
         CallResolution resolution = iteration.prepare(seen());
         String title = resolution instanceof CallResolution.Ready<?, ?> ready
                 ? ready.title()
@@ -121,7 +121,7 @@ final class HostTaskRun {
         Event.TaskPlace place = new Event.TaskPlace(
                 plan.number(),
                 number,
-                turn,
+                index,
                 host.name(),
                 context.settings().secrets().mask(title));
         TimeSource.Stopwatch watch = context.time().stopwatch();
@@ -195,7 +195,7 @@ final class HostTaskRun {
             AttemptResult attempt = checkUntil(done, n, maxAttempts);
             switch (attempt) {
                 case AttemptResult.Succeeded success -> {
-                    well(place, success, watch);
+                    reportSuccess(place, success, watch);
                     return new HostResult.Succeeded();
                 }
                 case AttemptResult.Deferred _ -> {
@@ -229,9 +229,9 @@ final class HostTaskRun {
                         plan,
                         number,
                         host.name(),
-                        place.turn(),
+                        place.iteration(),
                         task.delegateTo().isPresent())
-                .limitedBy(context.baselines(), place.turn(), ready);
+                .limitedBy(context.baselines(), place.iteration(), ready);
         try (HostAliases.Hold _ = context.machines().take(ready.on())) {
             return new ModuleCallRun<>(
                             context,
@@ -286,7 +286,7 @@ final class HostTaskRun {
                 true);
     }
 
-    private void well(Event.TaskPlace place, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
+    private void reportSuccess(Event.TaskPlace place, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
         maskIfSecret(task.register(), success.result());
         success.facts().fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
         results.add(success.result());

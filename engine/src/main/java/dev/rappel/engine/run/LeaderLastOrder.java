@@ -57,16 +57,16 @@ final class LeaderLastOrder {
 
     private List<AffectedMember> membersOn(String host) throws InterruptedException {
         if (!members.containsKey(host)) {
-            RunAs rights = guards.context()
+            RunAs privileges = guards.context()
                     .calls()
-                    .privilegedRights(guards.play(), guards.context().host(host));
+                    .elevatedPrivileges(guards.play(), guards.context().host(host));
             try {
                 members.put(
                         host,
                         guards.context()
                                 .stop()
                                 .interruptibly(() -> guards.finder()
-                                        .allOn(guards.host(guards.placeOf(host), host, rights), rights)));
+                                        .allOn(guards.host(guards.placeOf(host), host, privileges), privileges)));
             } catch (Failure unknown) {
                 // The order is only a preference: the guard still transfers leadership.
                 members.put(host, List.of());

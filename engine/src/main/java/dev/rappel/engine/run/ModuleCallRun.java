@@ -144,7 +144,7 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private TaskHostAccess host() throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.rights());
+        return TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges());
     }
 
     private S observeInterruptibly() throws Failure, InterruptedException {
@@ -206,7 +206,7 @@ final class ModuleCallRun<A extends Record, S> {
                 place,
                 ready.on(),
                 module.spec().name(),
-                ready.rights().user(),
+                ready.privileges().user(),
                 some.acts(),
                 undo));
         for (int i = 0; i < some.acts().size(); i++) {

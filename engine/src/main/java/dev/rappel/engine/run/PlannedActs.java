@@ -62,15 +62,15 @@ final class PlannedActs {
         TaskPlan task = play.tasks().get(number);
         List<PlannedOutcome> outcomes = new ArrayList<>();
         if (task.on(host).isPresent()) {
-            outcomes.addAll(turn(task.turns(host), iteration));
-            turn(RoleApproval.ofLastHost(play, task), iteration).stream()
+            outcomes.addAll(outcomesAt(task.iterations(host), iteration));
+            outcomesAt(RoleApproval.ofLastHost(play, task), iteration).stream()
                     .filter(outcome ->
                             outcome.changes() && !host.equals(play.hosts().getLast()))
                     .forEach(outcomes::add);
         } else {
             // A run_once task runs on the first host of its batch, which may differ from the
             // plan's.
-            task.outlooks().forEach(outlook -> outcomes.addAll(turn(outlook.turns(), iteration)));
+            task.outlooks().forEach(outlook -> outcomes.addAll(outcomesAt(outlook.iterations(), iteration)));
         }
         return new PlannedActs(
                 play, task, host, outcomes, delegated && task.outlooks().size() > 1, Optional.empty());
@@ -91,11 +91,11 @@ final class PlannedActs {
      * Returns the planned outcome of one iteration. If the loop's list was unknown at plan time, all iterations share
      * one outcome.
      */
-    private static List<PlannedOutcome> turn(List<PlannedOutcome> turns, int iteration) {
-        if (turns.size() == 1 && turns.getFirst() instanceof PlannedOutcome.Later) {
-            return turns;
+    private static List<PlannedOutcome> outcomesAt(List<PlannedOutcome> iterations, int iteration) {
+        if (iterations.size() == 1 && iterations.getFirst() instanceof PlannedOutcome.Later) {
+            return iterations;
         }
-        return iteration < turns.size() ? List.of(turns.get(iteration)) : List.of();
+        return iteration < iterations.size() ? List.of(iterations.get(iteration)) : List.of();
     }
 
     /** Whether several hosts delegate this task and may therefore change the same resource. */
@@ -139,7 +139,7 @@ final class PlannedActs {
 
     private Stream<Act> plannedOnAnyHost() {
         return task.outlooks().stream()
-                .flatMap(outlook -> outlook.turns().stream())
+                .flatMap(outlook -> outlook.iterations().stream())
                 .flatMap(outcome -> outcome.changingActs().stream());
     }
 
@@ -193,7 +193,7 @@ final class PlannedActs {
                         .filter(this::isInThisPlay)
                         .map(StartedChange::place)
                         .flatMap(place ->
-                                turn(play.tasks().get(place.task()).turns(place.host()), place.turn()).stream())
+                                outcomesAt(play.tasks().get(place.task()).iterations(place.host()), place.iteration()).stream())
                         .anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
@@ -230,7 +230,7 @@ final class PlannedActs {
             return true;
         }
         return unpredictable.stream()
-                .filter(PlannedActs::runsProgram)
+                .filter(PlannedActs::runsCommand)
                 .anyMatch(program -> planned.isEmpty() || isInThisPlay(program));
     }
 
@@ -241,7 +241,7 @@ final class PlannedActs {
     }
 
     /** Whether the change may have written any file, as a command or a package script may. */
-    static boolean runsProgram(StartedChange change) {
+    static boolean runsCommand(StartedChange change) {
         return change.changesAnything() && change.acts().stream().noneMatch(PlannedActs::controlsService);
     }
 

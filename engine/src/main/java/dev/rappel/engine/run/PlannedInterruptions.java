@@ -37,7 +37,7 @@ final class PlannedInterruptions {
         for (TaskPlan planned : plan.tasks()) {
             Task task = play.tasks().get(planned.number());
             List<String> later = planned.outlooks().stream()
-                    .filter(outlook -> outlook.turns().stream().anyMatch(PlannedOutcome.Later.class::isInstance))
+                    .filter(outlook -> outlook.iterations().stream().anyMatch(PlannedOutcome.Later.class::isInstance))
                     .map(TaskPlan.HostOutlook::host)
                     .toList();
             if (!later.isEmpty()

@@ -100,7 +100,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         S state;
         try {
             state = HostObserver.at(
-                    () -> TaskHostAccess.hosts(context, parts, place, ready.on(), ready.rights()),
+                    () -> TaskHostAccess.hosts(context, parts, place, ready.on(), ready.privileges()),
                     module.observe(call));
         } catch (Failure failure) {
             // An unreachable delegate denies the interruption instead of failing this host.

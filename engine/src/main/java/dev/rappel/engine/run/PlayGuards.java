@@ -30,8 +30,8 @@ record PlayGuards(
         return new MemberFinder(context.calls(), play, context.values());
     }
 
-    TaskHostAccess host(Event.TaskPlace place, String host, RunAs rights) throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, partitions, place, host, rights);
+    TaskHostAccess host(Event.TaskPlace place, String host, RunAs privileges) throws Failure, InterruptedException {
+        return TaskHostAccess.hosts(context, partitions, place, host, privileges);
     }
 
     /** Returns the task location to use for events that do not belong to a task. */
@@ -45,7 +45,7 @@ record PlayGuards(
             try {
                 if (context.stop()
                         .interruptibly(() -> member.member()
-                                .isLeader(host(placeOf(member.host()), member.host(), member.rights())))) {
+                                .isLeader(host(placeOf(member.host()), member.host(), member.privileges())))) {
                     return true;
                 }
             } catch (Failure unreachable) {
@@ -65,14 +65,14 @@ record PlayGuards(
             throws Failure, InterruptedException {
         return member.member()
                 .canSpare(
-                        host(place, member.host(), member.rights()),
+                        host(place, member.host(), member.privileges()),
                         new ServiceMember.Situation(purpose, serial, member.peersAmong(together), List.of()));
     }
 
     /** Waits for a member to recover, reconnecting if its host reboots. Returns false if the member is stopped. */
     boolean awaitBack(Event.TaskPlace place, AffectedMember member) throws Failure, InterruptedException {
         for (int reconnects = 0; ; reconnects++) {
-            TaskHostAccess host = host(place, member.host(), member.rights());
+            TaskHostAccess host = host(place, member.host(), member.privileges());
             try {
                 return member.member().awaitBack(host);
             } catch (Failure failure) {

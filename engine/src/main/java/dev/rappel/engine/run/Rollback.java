@@ -57,7 +57,7 @@ final class Rollback {
                     .why(String.valueOf(e))
                     .cause(e));
         }
-        journalFailure.ifPresent(why -> tell(changes.getLast(), why));
+        journalFailure.ifPresent(why -> reportFailure(changes.getLast(), why));
         List<String> left = changes.stream()
                 .filter(b -> b.hasFailed() && b.undo() instanceof Undo.Impossible)
                 .map(b -> b.place().title())
@@ -153,7 +153,7 @@ final class Rollback {
         journalFailure = journalFailure.or(() -> failure);
     }
 
-    private void tell(StartedChange last, Failure why) {
+    private void reportFailure(StartedChange last, Failure why) {
         context.emit(new Event.Message(
                 context.now(),
                 last.place(),
@@ -306,7 +306,7 @@ final class Rollback {
     }
 
     private TaskHostAccess host(StartedChange change) throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, partitions, change.place(), change.on(), change.rights());
+        return TaskHostAccess.hosts(context, partitions, change.place(), change.on(), change.privileges());
     }
 
     /** Runs one rollback step. */

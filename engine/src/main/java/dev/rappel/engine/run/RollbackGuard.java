@@ -63,7 +63,7 @@ final class RollbackGuard implements AutoCloseable {
                 try {
                     member.member()
                             .prepare(
-                                    guards.host(change.place(), member.host(), member.rights()),
+                                    guards.host(change.place(), member.host(), member.privileges()),
                                     denied.remedy().get());
                 } catch (Failure failure) {
                     // The cluster can spare the member: an election is better than no rollback.

@@ -44,7 +44,7 @@ final class SharedPrompts {
          */
         private boolean isFor(Event.TaskPlace place, String text) {
             return first.task() == place.task()
-                    && first.turn() == place.turn()
+                    && first.iteration() == place.iteration()
                     && question.equals(text)
                     && !hosts.contains(place.host());
         }

@@ -45,7 +45,7 @@ final class SoakTime {
                 return lost(batch, first);
             });
             if (!lost.isEmpty()) {
-                lost.forEach(this::tell);
+                lost.forEach(this::reportFailure);
                 return lost;
             }
         }
@@ -97,7 +97,7 @@ final class SoakTime {
         ScriptResult _ = context.hosts().to(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
     }
 
-    private void tell(HostFailure lost) {
+    private void reportFailure(HostFailure lost) {
         context.changes().close(lost.host());
         context.emit(new Event.HostLost(context.now(), lost.host(), lost.failure()));
     }

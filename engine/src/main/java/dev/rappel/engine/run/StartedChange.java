@@ -62,8 +62,8 @@ final class StartedChange {
         return ready.on();
     }
 
-    RunAs rights() {
-        return ready.rights();
+    RunAs privileges() {
+        return ready.privileges();
     }
 
     /** Whether another host's task has the same arguments and targets the same machine. */

@@ -78,7 +78,7 @@ record StartedServicesCheck(RunContext context) {
     /** Returns the first failure of each host on which a process started by a task has exited. */
     List<HostFailure> findCrashed(List<String> hosts) throws InterruptedException {
         List<HostFailure> failures = new ArrayList<>();
-        for (HostResult result : context.parallel().each(hosts, this::look)) {
+        for (HostResult result : context.parallel().each(hosts, this::checkHost)) {
             switch (result) {
                 case HostResult.Succeeded _, HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> throw new InterruptedException();
@@ -89,7 +89,7 @@ record StartedServicesCheck(RunContext context) {
         return failures;
     }
 
-    private HostResult look(String host) {
+    private HostResult checkHost(String host) {
         try {
             for (StartedChange change : context.changes().done(host)) {
                 if (!change.on().equals(host)) {

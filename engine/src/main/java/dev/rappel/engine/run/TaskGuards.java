@@ -18,7 +18,7 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
             throws Failure, InterruptedException {
         return targets.isEmpty()
                 ? List.of()
-                : play.finder().affectedBy(targets, play.host(place, ready.on(), ready.rights()), task, ready);
+                : play.finder().affectedBy(targets, play.host(place, ready.on(), ready.privileges()), task, ready);
     }
 
     /** Records that an act has taken members down. */

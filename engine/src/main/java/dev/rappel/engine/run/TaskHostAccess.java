@@ -38,13 +38,13 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     /** Connects to the host, reconnecting if the connection was lost. */
     static TaskHostAccess hosts(
-            RunContext context, HostPartitions partitions, Event.TaskPlace place, String on, RunAs rights)
+            RunContext context, HostPartitions partitions, Event.TaskPlace place, String on, RunAs privileges)
             throws Failure, InterruptedException {
         return new TaskHostAccess(
                 context.state().isChanged()
-                        ? new Reconnector(context, place, on).hosts(rights)
-                        : context.hosts().to(on, rights),
-                () -> HostAccessWithPeers.partitionHosts(context.hosts(), partitions.partitionOf(on), rights),
+                        ? new Reconnector(context, place, on).hosts(privileges)
+                        : context.hosts().to(on, privileges),
+                () -> HostAccessWithPeers.partitionHosts(context.hosts(), partitions.partitionOf(on), privileges),
                 context,
                 place,
                 Optional.empty(),

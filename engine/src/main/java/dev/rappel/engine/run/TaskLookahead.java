@@ -44,10 +44,10 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
             Task task = play.tasks().get(number);
             if (task.delegateTo().isEmpty()) {
                 NameBindings names = context.values().bindings(host.name()).withUnknown(pending);
-                List<PlannedOutcome> outcomes = plan.tasks().get(number).turns(host.name());
+                List<PlannedOutcome> outcomes = plan.tasks().get(number).iterations(host.name());
                 List<CallResolver.Iteration> iterations =
                         selected.test(number) ? context.calls().iterations(play, task, host, names) : List.of();
-                for (int i = number == from.task() ? from.turn() : 0; i < outcomes.size(); i++) {
+                for (int i = number == from.task() ? from.iteration() : 0; i < outcomes.size(); i++) {
                     Optional<Observed> call = i < iterations.size() && isPredicted(outcomes.get(i))
                             ? observe(from, number, i, iterations.get(i).prepare(names), earlier)
                             : Optional.empty();
@@ -92,7 +92,7 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
         Module<A, S> module = ready.module();
         try {
             S state = HostObserver.at(
-                    () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.rights()),
+                    () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges()),
                     module.observe(ready.call()));
             return switch (module.diff(module.predict(state, ready.call(), earlier), ready.call())) {
                 case Change.None<S> _ -> Optional.of(List.of());

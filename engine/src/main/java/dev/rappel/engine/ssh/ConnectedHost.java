@@ -55,7 +55,7 @@ final class ConnectedHost implements HostAccess {
     }
 
     @Override
-    public void look(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
+    public void observeAll(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
         if (!scripts.isEmpty()) {
             hostConnection.run(runAs, scripts, RemoteShell.MAX_OUTPUT_BYTES, output -> replies.accept(reply(output)));
         }

@@ -72,13 +72,13 @@ final class HostConnection {
     private final Deque<UploadShell> uploadShells = new ArrayDeque<>();
 
     /** A shell whose stdin is available for upload data. */
-    private record UploadShell(SshConnection on, RunAs rights, RemoteCommand shell) {}
+    private record UploadShell(SshConnection on, RunAs privileges, RemoteCommand shell) {}
 
     /** Pending actions that close the cached objects of lost connections. */
     private final Queue<Runnable> pendingCleanup = new ConcurrentLinkedQueue<>();
 
     /** A script that may still be running because its connection was lost. */
-    private record Unfinished(SshConnection on, RunAs rights, ShellProcessId process) {}
+    private record Unfinished(SshConnection on, RunAs privileges, ShellProcessId process) {}
 
     private final RunLocks locks;
 
@@ -165,8 +165,8 @@ final class HostConnection {
     }
 
     /** Records a script that did not finish and may survive the loss of its connection. */
-    void recordUnfinished(SshConnection on, RunAs rights, ShellProcessId process) {
-        unfinished.add(new Unfinished(on, rights, process));
+    void recordUnfinished(SshConnection on, RunAs privileges, ShellProcessId process) {
+        unfinished.add(new Unfinished(on, privileges, process));
     }
 
     /**
@@ -178,7 +178,7 @@ final class HostConnection {
             if (one.on() == current) {
                 continue;
             }
-            if (!ProcessTree.kill(current, one.rights(), one.process())) {
+            if (!ProcessTree.kill(current, one.privileges(), one.process())) {
                 throw Failure.of(
                                 current.isAlive() ? Failure.Kind.FAILED : Failure.Kind.UNREACHABLE,
                                 "cannot stop a command that was running on %s when the connection was lost"
@@ -221,23 +221,23 @@ final class HostConnection {
     }
 
     /** Runs a script as the given user. */
-    ScriptOutput run(RunAs rights, Script script, int limit) throws Failure, InterruptedException {
+    ScriptOutput run(RunAs privileges, Script script, int limit) throws Failure, InterruptedException {
         List<ScriptOutput> one = new ArrayList<>();
-        run(rights, List.of(script), limit, one::add);
+        run(privileges, List.of(script), limit, one::add);
         return one.getFirst();
     }
 
     /** Runs scripts sequentially on one shell, sending them all at once. */
-    void run(RunAs rights, List<Script> scripts, int limit, Consumer<ScriptOutput> outputs)
+    void run(RunAs privileges, List<Script> scripts, int limit, Consumer<ScriptOutput> outputs)
             throws Failure, InterruptedException {
         shells.acquire();
         try {
-            RemoteShell shell = shell(rights, CONNECT_TIMEOUT);
+            RemoteShell shell = shell(privileges, CONNECT_TIMEOUT);
             Stopwatch watch = new Stopwatch(scripts);
             try {
                 shell.run(scripts, limit, watch.then(outputs));
             } finally {
-                shell.unfinished().ifPresent(process -> recordUnfinished(shell.connection(), shell.rights(), process));
+                shell.unfinished().ifPresent(process -> recordUnfinished(shell.connection(), shell.privileges(), process));
                 returnToPool(shell);
             }
         } finally {
@@ -250,18 +250,18 @@ final class HostConnection {
      *
      * @param connecting the connect timeout, used if the host is not connected yet
      */
-    void ready(RunAs rights, Duration connecting) throws Failure, InterruptedException {
+    void ready(RunAs privileges, Duration connecting) throws Failure, InterruptedException {
         shells.acquire();
         try {
-            returnToPool(shell(rights, connecting));
+            returnToPool(shell(privileges, connecting));
         } finally {
             shells.release();
         }
     }
 
-    private RemoteShell shell(RunAs rights, Duration connecting) throws Failure, InterruptedException {
+    private RemoteShell shell(RunAs privileges, Duration connecting) throws Failure, InterruptedException {
         SshConnection current = connection(connecting);
-        RunAs plain = effectiveUser(current, rights);
+        RunAs plain = effectiveUser(current, privileges);
         List<RemoteShell> others = new ArrayList<>();
         try {
             synchronized (idle) {
@@ -300,8 +300,8 @@ final class HostConnection {
     }
 
     /** Returns the user to run as, omitting sudo if the target user is the login user. */
-    private static RunAs effectiveUser(SshConnection connection, RunAs rights) {
-        return SudoShell.needed(connection, rights) ? rights : RunAs.LOGIN;
+    private static RunAs effectiveUser(SshConnection connection, RunAs privileges) {
+        return SudoShell.needed(connection, privileges) ? privileges : RunAs.LOGIN;
     }
 
     /** Logs the duration of each script at debug level. */
@@ -334,7 +334,7 @@ final class HostConnection {
             return;
         }
         synchronized (idle) {
-            idle.computeIfAbsent(shell.rights(), r -> new ArrayDeque<>()).addFirst(shell);
+            idle.computeIfAbsent(shell.privileges(), r -> new ArrayDeque<>()).addFirst(shell);
         }
     }
 
@@ -348,11 +348,11 @@ final class HostConnection {
      * reused after a successful transfer: a new one costs a sudo call, and sshd has to grow its
      * buffers again.
      */
-    void data(RunAs rights, WithData work) throws Failure, IOException, InterruptedException {
+    void data(RunAs privileges, WithData work) throws Failure, IOException, InterruptedException {
         data.acquire();
         try {
             SshConnection current = connection();
-            UploadShell uploadShell = uploadShell(current, effectiveUser(current, rights));
+            UploadShell uploadShell = uploadShell(current, effectiveUser(current, privileges));
             boolean succeeded = false;
             try {
                 work.on(current, uploadShell.shell());
@@ -371,12 +371,12 @@ final class HostConnection {
         }
     }
 
-    private UploadShell uploadShell(SshConnection current, RunAs rights)
+    private UploadShell uploadShell(SshConnection current, RunAs privileges)
             throws Failure, IOException, InterruptedException {
         synchronized (uploadShells) {
             for (UploadShell one : List.copyOf(uploadShells)) {
                 boolean usable = one.on() == current && !one.shell().ended();
-                if (usable && one.rights().equals(rights)) {
+                if (usable && one.privileges().equals(privileges)) {
                     uploadShells.remove(one);
                     return one;
                 }
@@ -388,11 +388,11 @@ final class HostConnection {
             }
         }
         boolean near = current.hasLowLatency();
-        RemoteCommand shell = SudoShell.shell(current, rights);
+        RemoteCommand shell = SudoShell.shell(current, privileges);
         if (near) {
             shell.limitBufferedBytes();
         }
-        return new UploadShell(current, rights, shell);
+        return new UploadShell(current, privileges, shell);
     }
 
     /** Locks the host for this run. The lock is reacquired after every reconnect. */
@@ -464,7 +464,7 @@ final class HostConnection {
     }
 
     /** Returns the cache in which modules keep objects for the lifetime of the connection. */
-    ConnectionCache connectionCache(RunAs rights) {
-        return caches.computeIfAbsent(rights, _ -> new ConnectionCache());
+    ConnectionCache connectionCache(RunAs privileges) {
+        return caches.computeIfAbsent(privileges, _ -> new ConnectionCache());
     }
 }

@@ -102,9 +102,9 @@ final class HostLock {
         try {
             return new HostLock(connection, machine, SudoShell.shell(connection, RunAs.LOGIN));
         } catch (IOException e) {
-            Optional<SshConnection> silent = connection.firstUnresponsive();
-            if (silent.isPresent()) {
-                throw ConnectFailureExplainer.silent(connection.target().name(), silent.get(), e);
+            Optional<SshConnection> unresponsive = connection.firstUnresponsive();
+            if (unresponsive.isPresent()) {
+                throw ConnectFailureExplainer.unresponsive(connection.target().name(), unresponsive.get(), e);
             }
             throw Failure.of(
                             Failure.Kind.UNREACHABLE,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * have modified the host. Thread-safe.
  */
 final class ObservationCache {
-    private record Question(RunAs rights, String words) {}
+    private record Question(RunAs privileges, String words) {}
 
     private record Answer(ScriptResult reply, long nanos) {}
 
@@ -31,8 +31,8 @@ final class ObservationCache {
         results.clear();
     }
 
-    ScriptResult of(RunAs rights, Script.Impact.Shared shared, Query query) throws Failure, InterruptedException {
-        Question question = new Question(rights, shared.question());
+    ScriptResult of(RunAs privileges, Script.Impact.Shared shared, Query query) throws Failure, InterruptedException {
+        Question question = new Question(privileges, shared.question());
         long before;
         synchronized (this) {
             @Nullable Answer known = results.get(question);

@@ -23,7 +23,7 @@ public final class DiagnosticPrinter {
             text.append(print(diagnostic)).append('\n');
         }
         if (!diagnostics.isEmpty()) {
-            text.append(terminal.paint(TerminalCapabilities.Ink.BOLD, summary(diagnostics)))
+            text.append(terminal.paint(TerminalCapabilities.TextStyle.BOLD, summary(diagnostics)))
                     .append('\n');
         }
         return text.toString();
@@ -32,18 +32,18 @@ public final class DiagnosticPrinter {
     /** Formats one diagnostic; every line ends with LF. */
     public String print(Diagnostic diagnostic) {
         boolean error = diagnostic.severity() == Diagnostic.Severity.ERROR;
-        TerminalCapabilities.Ink ink = error ? TerminalCapabilities.Ink.ERROR : TerminalCapabilities.Ink.WARNING;
+        TerminalCapabilities.TextStyle style = error ? TerminalCapabilities.TextStyle.ERROR : TerminalCapabilities.TextStyle.WARNING;
         List<String> out = new ArrayList<>();
         out.add(terminal.paint(
-                        ink, (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
-                + terminal.paint(TerminalCapabilities.Ink.BOLD, ": " + oneLine(diagnostic.title())));
+                        style, (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
+                + terminal.paint(TerminalCapabilities.TextStyle.BOLD, ": " + oneLine(diagnostic.title())));
         int gutter = gutter(diagnostic);
-        diagnostic.span().ifPresent(span -> addSnippets(diagnostic, span, ink, gutter, out));
+        diagnostic.span().ifPresent(span -> addSnippets(diagnostic, span, style, gutter, out));
         List<String> notes = new ArrayList<>();
         diagnostic.notes().forEach(n -> notes.addAll(note("note", n, gutter)));
         diagnostic.helps().forEach(h -> notes.addAll(note("help", h, gutter)));
         if (!notes.isEmpty() && diagnostic.span().isPresent()) {
-            out.add(terminal.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + " |"));
+            out.add(terminal.paint(TerminalCapabilities.TextStyle.FRAME, " ".repeat(gutter) + " |"));
         }
         out.addAll(notes);
         StringBuilder text = new StringBuilder();
@@ -71,18 +71,18 @@ public final class DiagnosticPrinter {
     }
 
     private void addSnippets(
-            Diagnostic diagnostic, SourceSpan span, TerminalCapabilities.Ink ink, int gutter, List<String> out) {
+            Diagnostic diagnostic, SourceSpan span, TerminalCapabilities.TextStyle style, int gutter, List<String> out) {
         Map<SourceText, List<SourceSnippet.Mark>> bySource = new LinkedHashMap<>();
         bySource.computeIfAbsent(span.source(), s -> new ArrayList<>())
-                .add(new SourceSnippet.Mark(span, '^', oneLine(diagnostic.label()), ink));
+                .add(new SourceSnippet.Mark(span, '^', oneLine(diagnostic.label()), style));
         for (Diagnostic.Related other : diagnostic.related()) {
             bySource.computeIfAbsent(other.span().source(), s -> new ArrayList<>())
                     .add(new SourceSnippet.Mark(
-                            other.span(), '-', oneLine(other.label()), TerminalCapabilities.Ink.RELATED));
+                            other.span(), '-', oneLine(other.label()), TerminalCapabilities.TextStyle.RELATED));
         }
         bySource.forEach((source, marks) -> {
             String arrow = source == span.source() ? "-->" : ":::";
-            out.add(terminal.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + arrow)
+            out.add(terminal.paint(TerminalCapabilities.TextStyle.FRAME, " ".repeat(gutter) + arrow)
                     + " "
                     + terminal.safe(marks.getFirst().span().at()));
             out.addAll(new SourceSnippet(source, marks, gutter, terminal).lines());
@@ -104,12 +104,12 @@ public final class DiagnosticPrinter {
 
     private List<String> note(String kind, String text, int gutter) {
         List<String> lines = new ArrayList<>();
-        String head = " ".repeat(gutter) + " " + terminal.paint(TerminalCapabilities.Ink.FRAME, "=") + " ";
+        String head = " ".repeat(gutter) + " " + terminal.paint(TerminalCapabilities.TextStyle.FRAME, "=") + " ";
         String more = " ".repeat(gutter + 3 + kind.length() + 2);
         for (String line : terminal.safe(text).split("\n", -1)) {
             lines.add(
                     lines.isEmpty()
-                            ? head + terminal.paint(TerminalCapabilities.Ink.BOLD, kind) + ": " + line
+                            ? head + terminal.paint(TerminalCapabilities.TextStyle.BOLD, kind) + ": " + line
                             : more + line);
         }
         return lines;

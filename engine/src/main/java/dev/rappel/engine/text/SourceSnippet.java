@@ -13,7 +13,7 @@ final class SourceSnippet {
     private static final int MAX_LINES = 6;
 
     /** A span to underline, with its underline character and label. */
-    record Mark(SourceSpan span, char sign, String label, TerminalCapabilities.Ink ink) {
+    record Mark(SourceSpan span, char sign, String label, TerminalCapabilities.TextStyle style) {
         int firstLine() {
             return span.line();
         }
@@ -66,7 +66,7 @@ final class SourceSnippet {
         for (var entry : byLine.entrySet()) {
             int number = entry.getKey();
             if (before > 0 && number > before + 1) {
-                out.add(terminal.paint(TerminalCapabilities.Ink.FRAME, "..."));
+                out.add(terminal.paint(TerminalCapabilities.TextStyle.FRAME, "..."));
             }
             line(number, entry.getValue(), box ? first : null, out);
             before = number;
@@ -81,7 +81,7 @@ final class SourceSnippet {
         String bar = box == null ? "" : "  ";
         String side = bar;
         if (box != null && inBox) {
-            side = terminal.paint(box.ink, number == box.firstLine() ? "/" : "|") + " ";
+            side = terminal.paint(box.style, number == box.firstLine() ? "/" : "|") + " ";
         }
         int available = terminal.width() - gutter - 4 - bar.length();
         int focus =
@@ -91,7 +91,7 @@ final class SourceSnippet {
                 Integer.toString(number),
                 "|",
                 side + window.before + cells.shown(window.from, window.to) + window.after));
-        String under = box == null || !inBox || number == box.lastLine() ? bar : terminal.paint(box.ink, "|") + " ";
+        String under = box == null || !inBox || number == box.lastLine() ? bar : terminal.paint(box.style, "|") + " ";
         lineMarks.sort(Comparator.comparingInt((Mark m) -> m.span.start()).reversed());
         for (Mark mark : lineMarks) {
             int from = cells.column(mark.span.start() - start);
@@ -101,7 +101,7 @@ final class SourceSnippet {
                 String beyond = from < window.from ? "left" : "right";
                 String label = mark.label.isEmpty() ? "also" : terminal.safe(mark.label);
                 String place = label + ", to the " + beyond + ": column " + mark.span.column();
-                out.add(frame("", "|", under + terminal.paint(mark.ink, place)));
+                out.add(frame("", "|", under + terminal.paint(mark.style, place)));
                 continue;
             }
             int shift = Window.width(window.before) - window.from;
@@ -109,21 +109,21 @@ final class SourceSnippet {
             int length = Math.clamp((long) to - from, 1, Math.max(1, available - left));
             String signs = String.valueOf(mark.sign).repeat(length);
             String text = mark.label.isEmpty() ? signs : signs + " " + terminal.safe(mark.label);
-            String rail = inBox && box != null && number == box.lastLine() ? terminal.paint(box.ink, "|") + " " : under;
-            out.add(frame("", "|", rail + " ".repeat(left) + terminal.paint(mark.ink, text)));
+            String rail = inBox && box != null && number == box.lastLine() ? terminal.paint(box.style, "|") + " " : under;
+            out.add(frame("", "|", rail + " ".repeat(left) + terminal.paint(mark.style, text)));
         }
         if (box != null && number == box.lastLine()) {
             int to = cells.endColumn(
                     Math.min(box.span.end() - start, source.lineText(number).length()));
             String line = "|" + "_".repeat(Math.clamp(to, 1, available)) + box.sign;
             String text = box.label.isEmpty() ? line : line + " " + terminal.safe(box.label);
-            out.add(frame("", "|", terminal.paint(box.ink, text)));
+            out.add(frame("", "|", terminal.paint(box.style, text)));
         }
     }
 
     private String frame(String number, String bar, String rest) {
         String left = " ".repeat(gutter - number.length()) + number + " " + bar;
-        return (terminal.paint(TerminalCapabilities.Ink.FRAME, left) + (rest.isBlank() ? "" : " " + rest));
+        return (terminal.paint(TerminalCapabilities.TextStyle.FRAME, left) + (rest.isBlank() ? "" : " " + rest));
     }
 
     /** The visible columns of a long line, with an ellipsis on each truncated side. */

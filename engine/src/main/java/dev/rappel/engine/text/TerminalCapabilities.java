@@ -17,7 +17,7 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
     public static final TerminalCapabilities PLAIN = new TerminalCapabilities(false, StandardCharsets.UTF_8, 100);
 
     /** The semantic style of a piece of text. Colour is never the only indicator of meaning. */
-    public enum Ink {
+    public enum TextStyle {
         ERROR("1;31"),
         WARNING("1;33"),
         FRAME("1;34"),
@@ -31,7 +31,7 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
 
         private final String sgr;
 
-        Ink(String sgr) {
+        TextStyle(String sgr) {
             this.sgr = sgr;
         }
     }
@@ -42,8 +42,8 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
         width = Math.max(40, width);
     }
 
-    public String paint(Ink ink, String text) {
-        return colour && !text.isBlank() ? ESCAPE + ink.sgr + "m" + text + ESCAPE + "0m" : text;
+    public String paint(TextStyle style, String text) {
+        return colour && !text.isBlank() ? ESCAPE + style.sgr + "m" + text + ESCAPE + "0m" : text;
     }
 
     public String ellipsis() {

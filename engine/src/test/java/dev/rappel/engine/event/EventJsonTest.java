@@ -28,10 +28,10 @@ final class EventJsonTest {
     @Test
     void the_journal_includes_every_field_of_the_json_output() {
         EventJson journal = EventJson.forJournal(new KnownSecrets());
-        EventJson programs = new EventJson(new KnownSecrets());
+        EventJson binaries = new EventJson(new KnownSecrets());
         for (Event event : Samples.events()) {
             ObjectNode line = journal.write(event);
-            assertThat(common(line, programs.write(event))).isEqualTo(programs.write(event));
+            assertThat(common(line, binaries.write(event))).isEqualTo(binaries.write(event));
         }
     }
 

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Journals written by earlier versions can be read in full. */
 final class ReleasedJournalTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RecordedRun run(String name) throws Exception {
-        Path journal = folder.resolve(name);
+        Path journal = directory.resolve(name);
         try (InputStream packed = Objects.requireNonNull(
                 ReleasedJournalTest.class.getResourceAsStream("/released/" + name + ".jsonl.gz"))) {
             long _ = Files.copy(new GZIPInputStream(packed), journal);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * One of the inventories in {@code src/test/resources/inventories}, with what Ansible says of it.
  */
-record AnsibleCase(Path folder) {
+record AnsibleCase(Path directory) {
     static List<AnsibleCase> all() {
         try (Stream<Path> folders = Files.list(Path.of("src/test/resources/inventories"))) {
             return folders.filter(f -> Files.exists(f.resolve("args")))
@@ -28,7 +28,7 @@ record AnsibleCase(Path folder) {
     }
 
     String name() {
-        return folder.getFileName().toString();
+        return directory.getFileName().toString();
     }
 
     Inventory read(DiagnosticCollector problems) {
@@ -38,24 +38,24 @@ record AnsibleCase(Path folder) {
         for (int i = 0; i + 1 < args.size(); i += 2) {
             String word = args.get(i + 1);
             if (args.get(i).equals("--playbook-dir")) {
-                playbook = Optional.of(folder.resolve(word));
+                playbook = Optional.of(directory.resolve(word));
             } else {
-                sources.add(word.contains(",") ? word : folder.resolve(word).toString());
+                sources.add(word.contains(",") ? word : directory.resolve(word).toString());
             }
         }
         Inventory inventory = InventoryReader.read(sources, problems);
-        return playbook.isPresent() ? inventory.besidePlaybook(playbook.get(), problems) : inventory;
+        return playbook.isPresent() ? inventory.withPlaybookVars(playbook.get(), problems) : inventory;
     }
 
     private List<String> lines(String file) {
-        return text(folder.resolve(file))
+        return text(directory.resolve(file))
                 .lines()
                 .filter(line -> !line.isEmpty())
                 .toList();
     }
 
     String expected(String file) {
-        return text(folder.resolve("expected").resolve(file));
+        return text(directory.resolve("expected").resolve(file));
     }
 
     JsonNode expectedJson(String file) {

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FileNamesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
     @Test
     void an_undecodable_file_name_is_reported() throws Exception {
-        Path hosts = Files.writeString(folder.resolve("hosts"), "web1\n");
-        Path variables = Files.createDirectory(folder.resolve("host_vars"));
+        Path hosts = Files.writeString(directory.resolve("hosts"), "web1\n");
+        Path variables = Files.createDirectory(directory.resolve("host_vars"));
         Process touch = new ProcessBuilder("sh", "-c", ": >\"$(printf 'web\\377.yml')\"")
                 .directory(variables.toFile())
                 .start();
@@ -41,7 +41,7 @@ final class FileNamesTest {
 
     @Test
     void an_upper_case_yaml_extension_is_recognised() throws Exception {
-        Path hosts = Files.writeString(folder.resolve("HOSTS.YML"), "all: {hosts: {web1: {}}}\n");
+        Path hosts = Files.writeString(directory.resolve("HOSTS.YML"), "all: {hosts: {web1: {}}}\n");
         Inventory inventory = InventoryReader.read(List.of(hosts.toString()), problems);
         assertThat(problems.sorted()).isEmpty();
         assertThat(inventory.host("web1")).isPresent();

@@ -16,36 +16,36 @@ import org.junit.jupiter.api.io.TempDir;
 /** As projects of Ansible's often lie: inventories, playbooks and variables in one folder. */
 final class GroupAndHostVarsReaderTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
     @BeforeEach
     void hosts() throws IOException {
-        Files.writeString(folder.resolve("one.ini"), "web1\n");
-        Files.writeString(folder.resolve("two.ini"), "web2\n");
-        Files.createDirectory(folder.resolve("group_vars"));
+        Files.writeString(directory.resolve("one.ini"), "web1\n");
+        Files.writeString(directory.resolve("two.ini"), "web2\n");
+        Files.createDirectory(directory.resolve("group_vars"));
     }
 
     private Inventory read() {
         return InventoryReader.read(
                         List.of(
-                                folder.resolve("one.ini").toString(),
-                                folder.resolve("two.ini").toString()),
+                                directory.resolve("one.ini").toString(),
+                                directory.resolve("two.ini").toString()),
                         problems)
-                .besidePlaybook(folder.resolve("."), problems);
+                .withPlaybookVars(directory.resolve("."), problems);
     }
 
     @Test
     void an_error_in_it_is_reported_once() throws IOException {
-        Files.writeString(folder.resolve("group_vars/all.yml"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");
+        Files.writeString(directory.resolve("group_vars/all.yml"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");
         read();
         assertThat(problems.sorted()).extracting(Diagnostic::code).containsExactly(InventoryErrorCode.ENCRYPTED);
     }
 
     @Test
     void its_variables_are_loaded() throws IOException {
-        Files.writeString(folder.resolve("group_vars/all.yml"), "port: 80\n");
+        Files.writeString(directory.resolve("group_vars/all.yml"), "port: 80\n");
         Inventory inventory = read();
         assertThat(inventory.hosts())
                 .extracting(host -> inventory.vars(host).value("port").orElseThrow())

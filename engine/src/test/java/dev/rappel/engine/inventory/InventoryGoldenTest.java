@@ -87,23 +87,23 @@ final class InventoryGoldenTest {
     }
 
     @Test
-    void wrong_files_beside_an_inventory_are_explained(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("hosts"), "[web]\nw1\n");
-        Files.createDirectories(folder.resolve("host_vars/w1"));
-        Files.createDirectories(folder.resolve("group_vars"));
-        Files.writeString(folder.resolve("host_vars/w1/a.yml"), "- x\n");
-        Files.writeString(folder.resolve("host_vars/w1.yml"), "a: 1\n");
-        Files.writeString(folder.resolve("group_vars/web.yml"), "text only\n");
-        Files.writeString(folder.resolve("group_vars/web.yaml"), "b: 1\n");
-        Files.writeString(folder.resolve("group_vars/all"), "$ANSIBLE_VAULT;1.1;AES256\n00\n");
+    void wrong_files_beside_an_inventory_are_explained(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("hosts"), "[web]\nw1\n");
+        Files.createDirectories(directory.resolve("host_vars/w1"));
+        Files.createDirectories(directory.resolve("group_vars"));
+        Files.writeString(directory.resolve("host_vars/w1/a.yml"), "- x\n");
+        Files.writeString(directory.resolve("host_vars/w1.yml"), "a: 1\n");
+        Files.writeString(directory.resolve("group_vars/web.yml"), "text only\n");
+        Files.writeString(directory.resolve("group_vars/web.yaml"), "b: 1\n");
+        Files.writeString(directory.resolve("group_vars/all"), "$ANSIBLE_VAULT;1.1;AES256\n00\n");
         DiagnosticCollector problems = new DiagnosticCollector();
-        InventoryReader.read(List.of(folder.resolve("hosts").toString()), problems);
-        Golden.check("inventory/vars-files.txt", printed(problems).replace(folder.toString(), "inv"));
+        InventoryReader.read(List.of(directory.resolve("hosts").toString()), problems);
+        Golden.check("inventory/vars-files.txt", printed(problems).replace(directory.toString(), "inv"));
     }
 
     @Test
-    void connection_settings_in_ansible_cfg_give_a_warning(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("ansible.cfg"), """
+    void connection_settings_in_ansible_cfg_give_a_warning(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("ansible.cfg"), """
             [defaults]
             remote_user = ops
             private_key_file=~/.ssh/ops
@@ -114,24 +114,24 @@ final class InventoryGoldenTest {
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(
                 new SourceText("hosts", "h1 ansible_ssh_private_key_file=~/.ssh/other\nh2\n"), problems);
-        ConnectionSettingsCheck check = new ConnectionSettingsCheck(folder);
+        ConnectionSettingsCheck check = new ConnectionSettingsCheck(directory);
         inventory.hosts().forEach(host -> check.used(host, inventory.vars(host)));
         check.report(problems);
-        Golden.check("inventory/ansible-config.txt", printed(problems).replace(folder.toString(), "inv"));
+        Golden.check("inventory/ansible-config.txt", printed(problems).replace(directory.toString(), "inv"));
     }
 
     @Test
-    void wrong_sources_are_explained(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("hosts.yml"), "all:\n");
-        Files.createDirectories(folder.resolve("empty"));
-        Files.writeString(folder.resolve("empty/x.cfg"), "h1\n");
-        Files.writeString(folder.resolve("limit"), "# nobody\n\n");
+    void wrong_sources_are_explained(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("hosts.yml"), "all:\n");
+        Files.createDirectories(directory.resolve("empty"));
+        Files.writeString(directory.resolve("empty/x.cfg"), "h1\n");
+        Files.writeString(directory.resolve("limit"), "# nobody\n\n");
         DiagnosticCollector problems = new DiagnosticCollector();
-        String at = folder + "/";
+        String at = directory + "/";
         InventoryReader.read(List.of(at + "host.yml", at + "empty", at + "hosts.yml", "h[3:1],"), problems);
         HostLimit.parse("@" + at + "limit", problems);
         HostLimit.parse("@" + at + "nolimit", problems);
-        Golden.check("inventory/sources.txt", printed(problems).replace(folder.toString(), "inv"));
+        Golden.check("inventory/sources.txt", printed(problems).replace(directory.toString(), "inv"));
     }
 
     @ParameterizedTest

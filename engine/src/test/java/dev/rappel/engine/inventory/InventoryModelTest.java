@@ -283,7 +283,7 @@ final class InventoryModelTest {
             DiagnosticCollector problems = new DiagnosticCollector();
             Inventory inventory = InventoryReader.read(
                             List.of(inv.resolve("hosts.ini").toString()), problems)
-                    .besidePlaybook(play, problems);
+                    .withPlaybookVars(play, problems);
             for (String host : world.all()) {
                 String expected = settings.stream()
                         .filter(s -> concerns(world, s, host))
@@ -311,8 +311,8 @@ final class InventoryModelTest {
                         && world.within(setting.name()).contains(host));
     }
 
-    private static void file(Path folder, String kind, String name, String value) throws IOException {
-        Path files = Files.createDirectories(folder.resolve(kind));
+    private static void file(Path directory, String kind, String name, String value) throws IOException {
+        Path files = Files.createDirectories(directory.resolve(kind));
         Files.writeString(files.resolve(name + ".yml"), "v: " + value + "\n");
     }
 }

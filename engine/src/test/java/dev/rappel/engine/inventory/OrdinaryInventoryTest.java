@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Common content of Ansible inventories besides hosts is accepted. */
 final class OrdinaryInventoryTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
@@ -27,12 +27,12 @@ final class OrdinaryInventoryTest {
 
     private Inventory files(String... names) {
         List<String> sources =
-                Arrays.stream(names).map(n -> folder.resolve(n).toString()).toList();
+                Arrays.stream(names).map(n -> directory.resolve(n).toString()).toList();
         return InventoryReader.read(sources, problems);
     }
 
     private void write(String name, String text) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         Files.createDirectories(file.resolveSibling("."));
         Files.writeString(file, text);
     }
@@ -107,7 +107,7 @@ final class OrdinaryInventoryTest {
 
     @Test
     void a_binary_is_reported_as_an_executable() throws IOException {
-        Files.write(folder.resolve("terraform-inventory"), new byte[] {0x7f, 'E', 'L', 'F', 2, 0});
+        Files.write(directory.resolve("terraform-inventory"), new byte[] {0x7f, 'E', 'L', 'F', 2, 0});
         files("terraform-inventory");
         assertThat(problems.sorted()).extracting(Diagnostic::code).containsExactly(InventoryErrorCode.KIND_REFUSED);
     }
@@ -197,7 +197,7 @@ final class OrdinaryInventoryTest {
         assertThat(problems.sorted().getFirst().helps())
                 .singleElement()
                 .asString()
-                .contains(" -i " + folder.resolve("inv") + " --list");
+                .contains(" -i " + directory.resolve("inv") + " --list");
     }
 
     @Test

@@ -17,15 +17,15 @@ final class LocalFileDigestTest {
     private static final String NOTED = "0".repeat(64);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path notes;
     private Path file;
 
     @BeforeEach
     void write() throws IOException {
-        notes = folder.resolve("notes");
-        file = Files.write(folder.resolve("app"), new byte[300_000]);
+        notes = directory.resolve("notes");
+        file = Files.write(directory.resolve("app"), new byte[300_000]);
     }
 
     @Test

@@ -166,7 +166,7 @@ final class ModuleContractTest {
     private final WordModule module = new WordModule();
     private final SmallHost host = new SmallHost();
 
-    private Standing look(ModuleCall<WordArguments> call) throws Failure, InterruptedException {
+    private Standing observeAll(ModuleCall<WordArguments> call) throws Failure, InterruptedException {
         return switch (module.observe(call)) {
             case ObservationMethod.Scripted<Standing>(Script script, var reader) -> reader.read(host.run(script));
             case ObservationMethod.Direct<Standing>(var look) -> look.at(host);
@@ -177,14 +177,14 @@ final class ModuleContractTest {
     @Test
     void after_the_acts_nothing_is_left_to_do_and_the_promise_was_kept() throws Exception {
         ModuleCall<WordArguments> call = ModuleCall.of(new WordArguments("/w", "hello"));
-        Standing before = look(call);
+        Standing before = observeAll(call);
         assertThat(module.diff(before, call)).isInstanceOf(Change.Some.class);
         Change.Some<Standing> change = (Change.Some<Standing>) module.diff(before, call);
         for (Act act : change.acts()) {
             module.act(host, call, act);
         }
-        assertThat(look(call)).isEqualTo(change.promised());
-        assertThat(module.diff(look(call), call)).isEqualTo(new Change.None<Standing>());
+        assertThat(observeAll(call)).isEqualTo(change.promised());
+        assertThat(module.diff(observeAll(call), call)).isEqualTo(new Change.None<Standing>());
     }
 
     @Test
@@ -193,7 +193,7 @@ final class ModuleContractTest {
             host.files.clear();
             first.ifPresent(word -> host.files.put("/w", word));
             ModuleCall<WordArguments> call = ModuleCall.of(new WordArguments("/w", "new"));
-            Standing before = look(call);
+            Standing before = observeAll(call);
             Change.Some<Standing> change = (Change.Some<Standing>) module.diff(before, call);
             Undo.Steps back = (Undo.Steps) module.undo(before, call, change);
             for (int acts = 0; acts <= 1; acts++) {
@@ -204,7 +204,7 @@ final class ModuleContractTest {
                     assertThat(step).isInstanceOf(Step.Run.class);
                     host.run(((Step.Run) step).script());
                 }
-                assertThat(look(call)).isEqualTo(before);
+                assertThat(observeAll(call)).isEqualTo(before);
             }
         }
     }

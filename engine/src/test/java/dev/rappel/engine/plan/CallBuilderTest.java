@@ -67,8 +67,8 @@ final class CallBuilderTest {
 
     /** The path may depend on host variables, as in {@code files/{{item}}}. */
     @Test
-    void an_encrypted_file_is_not_sent(@TempDir Path folder) throws IOException {
-        Path key = Files.writeString(folder.resolve("key"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");
+    void an_encrypted_file_is_not_sent(@TempDir Path directory) throws IOException {
+        Path key = Files.writeString(directory.resolve("key"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");
         ModuleSpec<Sent> spec = ModuleSpec.of("send", Sent.class, "Sends.", "");
         CallBuilder<Sent> builder = new CallBuilder<>(
                 spec, NameBindings.of(Map.of()), new LocalFileDigestCache(), new KnownSecrets(), last);

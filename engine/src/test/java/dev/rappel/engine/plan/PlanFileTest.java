@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Paths to which a plan cannot be written. */
 final class PlanFileTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static Failure written(Path file) {
         PlanRequest asked = new PlanRequest(
@@ -27,17 +27,17 @@ final class PlanFileTest {
 
     @Test
     void a_missing_directory_is_reported_with_the_mkdir_command() {
-        Failure failure = written(folder.resolve("missing/plan.json"));
-        assertThat(failure.why()).isEqualTo("no such directory: " + folder.resolve("missing"));
-        assertThat(failure.help()).isEqualTo("create it: mkdir -p " + folder.resolve("missing"));
+        Failure failure = written(directory.resolve("missing/plan.json"));
+        assertThat(failure.why()).isEqualTo("no such directory: " + directory.resolve("missing"));
+        assertThat(failure.help()).isEqualTo("create it: mkdir -p " + directory.resolve("missing"));
     }
 
     @Test
     void a_directory_is_rejected_and_no_temporary_file_remains() throws Exception {
-        Path full = Files.createDirectory(folder.resolve("plans"));
+        Path full = Files.createDirectory(directory.resolve("plans"));
         Failure failure = written(full);
         assertThat(failure.why()).isEqualTo("it is a directory");
         assertThat(failure.help()).isEqualTo("specify a file: --out " + full + "/plan.json");
-        assertThat(folder).isDirectoryContaining(full::equals).isDirectoryNotContaining("glob:**.part");
+        assertThat(directory).isDirectoryContaining(full::equals).isDirectoryNotContaining("glob:**.part");
     }
 }

@@ -46,8 +46,8 @@ final class PlannerTest {
     private Hosts hosts() {
         return new Hosts() {
             @Override
-            public HostAccess to(String host, RunAs rights) throws Failure {
-                if (rights.equals(RunAs.of("nobody"))) {
+            public HostAccess to(String host, RunAs privileges) throws Failure {
+                if (privileges.equals(RunAs.of("nobody"))) {
                     throw Failure.of(Failure.Kind.FAILED, "no rights").why("there is no such user");
                 }
                 return new Notes(host, notes.getOrDefault(host, Map.of()));
@@ -88,7 +88,7 @@ final class PlannerTest {
 
     private static List<PlannedOutcome> outlooks(Plan plan, int task) {
         return plan.plays().getFirst().tasks().get(task).outlooks().stream()
-                .flatMap(o -> o.turns().stream())
+                .flatMap(o -> o.iterations().stream())
                 .toList();
     }
 
@@ -300,7 +300,7 @@ final class PlannerTest {
             """);
         assertThat(plan.plays().getFirst().tasks().getFirst().outlooks())
                 .singleElement()
-                .satisfies(o -> assertThat(o.turns()).hasSize(2))
+                .satisfies(o -> assertThat(o.iterations()).hasSize(2))
                 .satisfies(o -> assertThat(o.host()).isEqualTo("h1"));
     }
 

@@ -44,7 +44,7 @@ final class TaskPrefetchTest {
         String playbook = "- hosts: h1\n  tasks:\n" + tasks.indent(4);
         return Planned.plays(playbook, Echo.ALL, hosts(), new KnownSecrets()).getFirst().tasks().stream()
                 .flatMap(t -> t.outlooks().stream())
-                .flatMap(o -> o.turns().stream())
+                .flatMap(o -> o.iterations().stream())
                 .toList();
     }
 
@@ -92,7 +92,7 @@ final class TaskPrefetchTest {
     private Hosts hosts() {
         return new Hosts() {
             @Override
-            public HostAccess to(String host, RunAs rights) {
+            public HostAccess to(String host, RunAs privileges) {
                 return new Listener(host);
             }
 
@@ -114,7 +114,7 @@ final class TaskPrefetchTest {
         }
 
         @Override
-        public void look(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure {
+        public void observeAll(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure {
             asked.add(scripts.stream().map(Script::text).toList());
             for (Script script : scripts) {
                 if (hangs.equals(Optional.of(script.text()))) {
@@ -127,7 +127,7 @@ final class TaskPrefetchTest {
         @Override
         public ScriptResult run(Script script) throws Failure {
             List<ScriptResult> one = new ArrayList<>();
-            look(List.of(script), one::add);
+            observeAll(List.of(script), one::add);
             return one.getFirst();
         }
 

@@ -24,7 +24,7 @@ final class IncludeModelTest {
     private static final int FILES = 5;
 
     @Test
-    void detects_cycles_and_counts_tasks(@TempDir Path folder) throws IOException {
+    void detects_cycles_and_counts_tasks(@TempDir Path directory) throws IOException {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         for (int round = 0; round < 150; round++) {
@@ -37,12 +37,12 @@ final class IncludeModelTest {
                     }
                 }
                 includes.add(of);
-                write(folder, file, of);
+                write(directory, file, of);
             }
-            Files.writeString(folder.resolve("site.yml"), "- hosts: all\n  tasks:\n    - include_tasks: t0.yml\n");
+            Files.writeString(directory.resolve("site.yml"), "- hosts: all\n  tasks:\n    - include_tasks: t0.yml\n");
             DiagnosticCollector problems = new DiagnosticCollector();
             Playbook playbook = new PlaybookReader(PlaybookContext.of(SampleModules.ALL), problems)
-                    .read(folder.resolve("site.yml"))
+                    .read(directory.resolve("site.yml"))
                     .orElseThrow();
             String as = "seed " + seed + ": " + includes;
             boolean circle = isCircular(0, new HashSet<>(), includes);
@@ -58,10 +58,10 @@ final class IncludeModelTest {
         }
     }
 
-    private static void write(Path folder, int file, List<Integer> includes) throws IOException {
+    private static void write(Path directory, int file, List<Integer> includes) throws IOException {
         StringBuilder text = new StringBuilder("- run: id\n");
         includes.forEach(i -> text.append("- include_tasks: t").append(i).append(".yml\n"));
-        Files.writeString(folder.resolve("t" + file + ".yml"), text);
+        Files.writeString(directory.resolve("t" + file + ".yml"), text);
     }
 
     private static boolean isCircular(int file, Set<Integer> open, List<List<Integer>> includes) {

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** The page about a run. */
 final class HtmlReportTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private String report(String host) throws Exception {
         try (InputStream packed =
                 Objects.requireNonNull(HtmlReportTest.class.getResourceAsStream("/released/rolled-back.jsonl.gz"))) {
             String journal = new String(new GZIPInputStream(packed).readAllBytes(), StandardCharsets.UTF_8);
-            Path file = Files.writeString(folder.resolve("journal.jsonl"), journal.replace("etcd2", host));
+            Path file = Files.writeString(directory.resolve("journal.jsonl"), journal.replace("etcd2", host));
             return HtmlReport.of(RecordedRun.read(file).orElseThrow(), ZoneOffset.UTC);
         }
     }

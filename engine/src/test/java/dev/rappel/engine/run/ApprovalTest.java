@@ -217,7 +217,7 @@ final class ApprovalTest {
         assertHotFixIsKept(roll(
                 COMMAND + ", register: ran, when: inventory_hostname == 'h1'",
                 CONFIG + ", when: \"!ran.skipped || inventory_hostname != 'h1'\""));
-        assertThat(trial.plans.getLast().plays().getFirst().tasks().getLast().turns("h1"))
+        assertThat(trial.plans.getLast().plays().getFirst().tasks().getLast().iterations("h1"))
                 .singleElement()
                 .isInstanceOf(PlannedOutcome.Later.class);
     }
@@ -310,7 +310,7 @@ final class ApprovalTest {
     void wording_messages_and_script_text_do_not_make_a_plan_stale() throws Exception {
         trial.hosts.of("h1").put("conf", "new");
         Plan saved = edited(plan(roll(COMMAND, CONFIG)), json -> {
-            json.findParents("outlook").forEach(turn -> ((ObjectNode) turn).put("message", "fsync takes 8 ms"));
+            json.findParents("outlook").forEach(iteration -> ((ObjectNode) iteration).put("message", "fsync takes 8 ms"));
             json.findParents("description").forEach(act -> ((ObjectNode) act).put("description", "other words"));
             json.findParents("script").forEach(step -> ((ObjectNode) step).put("script", "other code"));
         });

@@ -27,8 +27,8 @@ final class EventQueueTest {
 
     private final Trial trial;
 
-    EventQueueTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    EventQueueTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
     }
 
     @Test

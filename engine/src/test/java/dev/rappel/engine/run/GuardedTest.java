@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class GuardedTest {
     private final Trial trial;
 
-    GuardedTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    GuardedTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
     }
 
     private static String all(String mode) {

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class HostAliasesTest {
     private final Trial trial;
 
-    HostAliasesTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    HostAliasesTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
         trial.hosts.names.put("h2", "h1");
     }
 

@@ -16,9 +16,9 @@ final class IncludedTasksTest {
     private final Trial trial;
     private final Path tasks;
 
-    IncludedTasksTest(@TempDir Path folder) throws IOException {
-        this.trial = new Trial(folder);
-        this.tasks = Files.writeString(folder.resolve("tasks.yml"), """
+    IncludedTasksTest(@TempDir Path directory) throws IOException {
+        this.trial = new Trial(directory);
+        this.tasks = Files.writeString(directory.resolve("tasks.yml"), """
             - keep: {key: version, value: two}
               register: current
             - keep: {key: service, value: "restarted for {{wanted}}"}

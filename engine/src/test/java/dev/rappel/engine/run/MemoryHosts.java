@@ -114,12 +114,12 @@ final class MemoryHosts implements Hosts {
     }
 
     @Override
-    public HostAccess to(String host, RunAs rights) throws Failure {
-        return to(host, rights, Duration.ofMinutes(1));
+    public HostAccess to(String host, RunAs privileges) throws Failure {
+        return to(host, privileges, Duration.ofMinutes(1));
     }
 
     @Override
-    public synchronized HostAccess to(String host, RunAs rights, Duration connecting) throws Failure {
+    public synchronized HostAccess to(String host, RunAs privileges, Duration connecting) throws Failure {
         if (gone.contains(host)) {
             onMiss.accept(connecting);
             throw unreachable(host);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class PlanRunnerTest {
     private final Trial trial;
 
-    PlanRunnerTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    PlanRunnerTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
     }
 
     private static final String ONE = """
@@ -532,7 +532,7 @@ final class PlanRunnerTest {
                         .getFirst()
                         .outlooks()
                         .getFirst()
-                        .turns())
+                        .iterations())
                 .singleElement()
                 .isInstanceOf(PlannedOutcome.Same.class);
     }

@@ -30,12 +30,12 @@ final class RecordedRunTest {
         """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Trial trial;
 
-    RecordedRunTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    RecordedRunTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
     }
 
     /** Returns the run as if it had been killed after writing this line. */
@@ -45,13 +45,13 @@ final class RecordedRunTest {
         for (int seen = 0; seen < times; end++) {
             seen += lines.get(end).contains("\"event\":\"" + kind + "\"") ? 1 : 0;
         }
-        Path cut = Files.write(folder.resolve("cut.jsonl"), lines.subList(0, end));
+        Path cut = Files.write(directory.resolve("cut.jsonl"), lines.subList(0, end));
         return RecordedRun.read(cut).orElseThrow();
     }
 
     /** Returns the run with one more event appended. */
     private RecordedRun with(String event) throws Exception {
-        Path cut = folder.resolve("cut.jsonl");
+        Path cut = directory.resolve("cut.jsonl");
         Files.writeString(
                 cut,
                 "{\"seq\":%d,\"at\":\"%s\",%s}\n"

@@ -296,7 +296,7 @@ final class ResumeTest {
 
         resume(playbook);
 
-        assertThat(trial.plans.getLast().plays().getLast().tasks().getLast().turns("h1"))
+        assertThat(trial.plans.getLast().plays().getLast().tasks().getLast().iterations("h1"))
                 .noneMatch(PlannedOutcome::changes);
         assertThat(times("h1 put drained=h3")).isEqualTo(2);
         assertThat(times("h1 put restarted=done")).isEqualTo(1);

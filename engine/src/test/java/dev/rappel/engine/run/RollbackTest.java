@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class RollbackTest {
     private final Trial trial;
 
-    RollbackTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    RollbackTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
     }
 
     private static String tasks(String... modes) {

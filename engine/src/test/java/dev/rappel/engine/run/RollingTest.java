@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class RollingTest {
     private final Trial trial;
 
-    RollingTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    RollingTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
     }
 
     private static String roll(String strategy, String mode) {

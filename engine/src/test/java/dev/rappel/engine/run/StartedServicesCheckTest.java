@@ -19,8 +19,8 @@ final class StartedServicesCheckTest {
 
     private final Trial trial;
 
-    StartedServicesCheckTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    StartedServicesCheckTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
         trial.hosts.of("h1").put("pid", "7");
         trial.hosts.of("h2").put("pid", "7");
     }

@@ -69,8 +69,8 @@ final class Trial {
     final List<Plan> plans = new ArrayList<>();
     private Optional<PlanRunner> runner = Optional.empty();
 
-    Trial(Path folder) {
-        this.journal = folder.resolve("journal.jsonl");
+    Trial(Path directory) {
+        this.journal = directory.resolve("journal.jsonl");
     }
 
     private final TimeSource time = new TimeSource() {

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class UnfinishedHostRollbackTest {
     private final Trial trial;
 
-    UnfinishedHostRollbackTest(@TempDir Path folder) {
-        this.trial = new Trial(folder);
+    UnfinishedHostRollbackTest(@TempDir Path directory) {
+        this.trial = new Trial(directory);
     }
 
     private static String tasks(String... modes) {

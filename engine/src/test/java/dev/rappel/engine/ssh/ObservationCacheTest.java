@@ -15,8 +15,8 @@ final class ObservationCacheTest {
     private final ObservationCache answers = new ObservationCache();
     private int asked;
 
-    private String ask(RunAs rights, Script.Impact.Shared shared, int status) throws Exception {
-        return answers.of(rights, shared, () -> new ScriptResult(status, "answer " + ++asked, ""))
+    private String ask(RunAs privileges, Script.Impact.Shared shared, int status) throws Exception {
+        return answers.of(privileges, shared, () -> new ScriptResult(status, "answer " + ++asked, ""))
                 .out();
     }
 

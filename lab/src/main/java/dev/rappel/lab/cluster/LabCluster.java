@@ -28,19 +28,19 @@ public final class LabCluster {
     private final Optional<CertificateAuthority> pki;
 
     LabCluster(
-            ClusterSpec spec, String token, List<PlacedMember> seats, Path folder, Optional<CertificateAuthority> pki) {
+            ClusterSpec spec, String token, List<PlacedMember> seats, Path directory, Optional<CertificateAuthority> pki) {
         this.spec = spec;
         this.token = token;
         this.placedMembers = List.copyOf(seats);
-        this.directory = folder;
+        this.directory = directory;
         this.pki = pki;
     }
 
     /** Starts a cluster with a startup timeout of one minute. */
     public static LabCluster start(
-            ClusterSpec spec, List<LabHost> hosts, Release release, Path folder, ProgressListener progress)
+            ClusterSpec spec, List<LabHost> hosts, Release release, Path directory, ProgressListener progress)
             throws Failure, InterruptedException {
-        return start(spec, hosts, release, folder, progress, STARTUP_TIMEOUT);
+        return start(spec, hosts, release, directory, progress, STARTUP_TIMEOUT);
     }
 
     /**
@@ -51,18 +51,18 @@ public final class LabCluster {
      * <p>On failure or interruption, etcd is removed from the hosts.
      *
      * @param hosts exactly {@link ClusterSpec#hosts} hosts; the last becomes the learner, if any
-     * @param folder the lab directory, which stores the metadata and certificates
+     * @param directory the lab directory, which stores the metadata and certificates
      * @throws Failure with the last journal lines if a member does not start
      */
     public static LabCluster start(
             ClusterSpec spec,
             List<LabHost> hosts,
             Release release,
-            Path folder,
+            Path directory,
             ProgressListener progress,
             Duration timeout)
             throws Failure, InterruptedException {
-        return ClusterInstallation.run(spec, hosts, release, folder, progress, timeout);
+        return ClusterInstallation.run(spec, hosts, release, directory, progress, timeout);
     }
 
     /**
@@ -70,8 +70,8 @@ public final class LabCluster {
      *
      * @return empty if there is none
      */
-    public static Optional<LabCluster> open(Path folder, List<LabHost> hosts) throws Failure {
-        return ClusterMetadataFile.load(folder, hosts);
+    public static Optional<LabCluster> open(Path directory, List<LabHost> hosts) throws Failure {
+        return ClusterMetadataFile.load(directory, hosts);
     }
 
     public ClusterSpec spec() {

@@ -201,18 +201,18 @@ final class MemberConfigFiles {
         }
         Map<String, String> variables = variables(others);
         variables.putAll(spec.environment());
-        String folder = "/etc/systemd/system/" + MemberFileLayout.UNIT + ".d/";
+        String directory = "/etc/systemd/system/" + MemberFileLayout.UNIT + ".d/";
         List<InstalledFile> files = new ArrayList<>();
         files.add(InstalledFile.ofRoot(
-                folder + "10-member.conf", "[Service]\n" + joined(variables, "Environment=\"%s=%s\"\n")));
+                directory + "10-member.conf", "[Service]\n" + joined(variables, "Environment=\"%s=%s\"\n")));
         files.add(InstalledFile.ofRoot(
-                folder + "20-exec.conf", """
+                directory + "20-exec.conf", """
                     [Service]
                     ExecStart=
                     ExecStart=%s %s
                     """.formatted(layout.etcd(), arguments(arguments, " \\\n  "))));
         if (spec.restart() != RestartPolicy.OF_STYLE) {
-            files.add(InstalledFile.ofRoot(folder + "30-restart.conf", "[Service]\nRestart=" + restart() + "\n"));
+            files.add(InstalledFile.ofRoot(directory + "30-restart.conf", "[Service]\nRestart=" + restart() + "\n"));
         }
         files.add(unit("""
             [Unit]

@@ -52,7 +52,7 @@ record MemberInstallation(
         args.addAll(List.of("sh", "-c", PACK_INTO, "sh", host.container()));
         args.addAll(List.of(
                 LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).binDir()));
-        args.addAll(List.of(release.folder().toString(), "etcd", "etcdctl"));
+        args.addAll(List.of(release.directory().toString(), "etcd", "etcdctl"));
         release.etcdutl().ifPresent(_ -> args.add("etcdutl"));
         LocalCommand.Result result =
                 LocalCommand.of(args).within(Duration.ofMinutes(2)).run();

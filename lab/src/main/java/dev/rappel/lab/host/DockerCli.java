@@ -42,7 +42,7 @@ public final class DockerCli {
 
     /** Returns Docker if it is already running. Never installs or starts it. */
     public static Optional<DockerCli> ifRunning(CacheDirectory cache) throws Failure, InterruptedException {
-        return new DockerSetup(LocalMachine.real(), cache, ProgressListener.SILENT).answers()
+        return new DockerSetup(LocalMachine.real(), cache, ProgressListener.NO_OP).answers()
                 ? Optional.of(new DockerCli(cache))
                 : Optional.empty();
     }

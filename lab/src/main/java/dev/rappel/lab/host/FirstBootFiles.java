@@ -13,17 +13,17 @@ final class FirstBootFiles {
 
     private FirstBootFiles() {}
 
-    static Path publicKey(LabDirectory folder, String host, String type) {
-        return folder.seed(host).resolve("ssh_host_" + type + "_key.pub");
+    static Path publicKey(LabDirectory directory, String host, String type) {
+        return directory.seed(host).resolve("ssh_host_" + type + "_key.pub");
     }
 
-    static void make(LabDirectory folder, String host, String script) throws Failure, InterruptedException {
-        Path seed = folder.seed(host);
+    static void make(LabDirectory directory, String host, String script) throws Failure, InterruptedException {
+        Path seed = directory.seed(host);
         for (String type : KEY_TYPES) {
-            folder.keyPair(seed.resolve("ssh_host_" + type + "_key"), type, host);
+            directory.keyPair(seed.resolve("ssh_host_" + type + "_key"), type, host);
         }
-        Path clientPublicKey = folder.key().resolveSibling(folder.key().getFileName() + ".pub");
-        folder.write(seed.resolve("authorized_keys"), folder.read(clientPublicKey));
-        folder.write(seed.resolve("first-boot"), script);
+        Path clientPublicKey = directory.key().resolveSibling(directory.key().getFileName() + ".pub");
+        directory.write(seed.resolve("authorized_keys"), directory.read(clientPublicKey));
+        directory.write(seed.resolve("first-boot"), script);
     }
 }

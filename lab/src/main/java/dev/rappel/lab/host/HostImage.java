@@ -69,9 +69,9 @@ public final class HostImage {
     private boolean loadFromCache() throws Failure, InterruptedException {
         for (Packing packing : Packing.values()) {
             Path file = file(packing);
-            if (Files.exists(file) && LocalMachine.real().has(packing.program)) {
+            if (Files.exists(file) && LocalMachine.real().has(packing.executable)) {
                 try (var step = progress.start("host image: loading from the cache")) {
-                    pipe(packing.program + " -dc <\"$1\" | docker load", file);
+                    pipe(packing.executable + " -dc <\"$1\" | docker load", file);
                     if (exists(docker, name())) {
                         step.done();
                         return true;
@@ -145,17 +145,17 @@ public final class HostImage {
         GZIP("gz", "gzip", "gzip -1");
 
         private final String ending;
-        private final String program;
+        private final String executable;
         private final String pack;
 
-        Packing(String ending, String program, String pack) {
+        Packing(String ending, String executable, String pack) {
             this.ending = ending;
-            this.program = program;
+            this.executable = executable;
             this.pack = pack;
         }
 
         static Packing best() {
-            return LocalMachine.real().has(ZSTD.program) ? ZSTD : GZIP;
+            return LocalMachine.real().has(ZSTD.executable) ? ZSTD : GZIP;
         }
     }
 }

@@ -256,8 +256,8 @@ final class HostImageBuild {
                 || storageDirectories().stream().anyMatch(directory -> free(directory) < DISK_FULL_THRESHOLD);
     }
 
-    static void delete(Path folder) throws Failure, InterruptedException {
-        LocalCommand.of("rm", "-rf", "--one-file-system", folder.toString())
+    static void delete(Path directory) throws Failure, InterruptedException {
+        LocalCommand.of("rm", "-rf", "--one-file-system", directory.toString())
                 .within(Duration.ofMinutes(2))
                 .run()
                 .ok();

@@ -35,10 +35,10 @@ final class ImageRecipe {
     }
 
     /** Writes the files to a directory that serves as the {@code docker build} context. */
-    static void layInto(Path folder) throws IOException {
-        Files.createDirectories(folder);
+    static void layInto(Path directory) throws IOException {
+        Files.createDirectories(directory);
         for (String file : FILES) {
-            Files.write(folder.resolve(file), read(file));
+            Files.write(directory.resolve(file), read(file));
         }
     }
 

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
  * A local process connected to a lab's hosts. The next lab reuses the addresses, so a client that outlives its lab
  * would connect to the new lab.
  *
- * @param program the command name; arguments are omitted because they may contain passwords
+ * @param executable the command name; arguments are omitted because they may contain passwords
  */
-public record LabClientProcess(ProcessHandle process, String program) {
+public record LabClientProcess(ProcessHandle process, String executable) {
     /** The grace period after SIGTERM, which is long enough for a load client to verify its writes. */
     private static final Duration GRACE = Duration.ofSeconds(20);
 
@@ -42,10 +42,10 @@ public record LabClientProcess(ProcessHandle process, String program) {
         Matcher users = USER.matcher(sockets);
         List<LabClientProcess> clients = new ArrayList<>();
         while (users.find()) {
-            String program = users.group(1);
+            String executable = users.group(1);
             ProcessHandle.of(Long.parseLong(users.group(2)))
                     .filter(process -> !process.equals(ProcessHandle.current()))
-                    .map(process -> new LabClientProcess(process, program))
+                    .map(process -> new LabClientProcess(process, executable))
                     .filter(client -> !clients.contains(client))
                     .ifPresent(clients::add);
         }

@@ -27,14 +27,14 @@ public final class LabHost {
 
     LabHost(
             DockerCli docker,
-            LabDirectory folder,
+            LabDirectory directory,
             String name,
             String address,
             int port,
             String user,
             boolean behindJump) {
         this.docker = docker;
-        this.directory = folder;
+        this.directory = directory;
         this.name = name;
         this.address = address;
         this.port = port;

@@ -22,9 +22,9 @@ public final class LabHosts {
     private final LabDirectory directory;
     private final List<LabHost> all;
 
-    LabHosts(DockerCli docker, LabDirectory folder, List<LabHost> all) {
+    LabHosts(DockerCli docker, LabDirectory directory, List<LabHost> all) {
         this.docker = docker;
-        this.directory = folder;
+        this.directory = directory;
         this.all = List.copyOf(all);
     }
 
@@ -57,7 +57,7 @@ public final class LabHosts {
      */
     public static Optional<LabHosts> of(DockerCli docker, CacheDirectory cache, String lab)
             throws Failure, InterruptedException {
-        LabDirectory folder = LabDirectory.of(cache, lab);
+        LabDirectory directory = LabDirectory.of(cache, lab);
         List<String> containers = docker.lines("ps", "-aq", "--filter", "label=" + DockerLabels.LAB + "=" + lab);
         if (containers.isEmpty()) {
             return Optional.empty();
@@ -77,7 +77,7 @@ public final class LabHosts {
             if (words.length == 5) {
                 hosts.add(new LabHost(
                         docker,
-                        folder,
+                        directory,
                         words[1],
                         words[0],
                         Integer.parseInt(words[2]),
@@ -88,7 +88,7 @@ public final class LabHosts {
         // Addresses were assigned in the order of the specs.
         hosts.sort(Comparator.comparing(
                 h -> Ipv4Subnet.of(h.address()).map(Ipv4Subnet::base).orElse(0L)));
-        return Optional.of(new LabHosts(docker, folder, hosts));
+        return Optional.of(new LabHosts(docker, directory, hosts));
     }
 
     private static String label(String name) {

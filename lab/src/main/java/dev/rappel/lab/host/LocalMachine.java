@@ -20,7 +20,7 @@ interface LocalMachine {
     /** Returns the IDs of the Linux distribution and of those it is derived from, such as "ubuntu" and "debian". */
     List<String> distribution();
 
-    boolean has(String program);
+    boolean has(String executable);
 
     /** Returns the name of the init process (PID 1). */
     String init();
@@ -53,13 +53,13 @@ interface LocalMachine {
             }
 
             @Override
-            public boolean has(String program) {
+            public boolean has(String executable) {
                 Map<String, String> environment = System.getenv();
                 // Debian installs daemons in directories that are not on a regular user's PATH.
                 String path = environment.getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
                 return Arrays.stream(path.split(File.pathSeparator, -1))
                         .filter(directory -> !directory.isEmpty())
-                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, executable)));
             }
 
             @Override

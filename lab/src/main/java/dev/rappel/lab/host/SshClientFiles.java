@@ -18,9 +18,9 @@ final class SshClientFiles {
         return names + " " + words[0] + " " + words[1] + "\n";
     }
 
-    static String config(LabDirectory folder, List<LabHost> hosts) {
+    static String config(LabDirectory directory, List<LabHost> hosts) {
         StringBuilder s = new StringBuilder();
-        s.append("# Lab ").append(folder.lab()).append(". Use it with: ssh -F THIS-FILE HOST\n");
+        s.append("# Lab ").append(directory.lab()).append(". Use it with: ssh -F THIS-FILE HOST\n");
         for (LabHost host : hosts) {
             // Inventories use the address, which must also be routed through the jump host.
             s.append("\nHost ").append(host.name()).append(' ').append(host.address());
@@ -33,10 +33,10 @@ final class SshClientFiles {
             }
         }
         s.append("\nHost *\n");
-        s.append("    IdentityFile ").append(path(folder.key())).append('\n');
+        s.append("    IdentityFile ").append(path(directory.key())).append('\n');
         // Otherwise an agent with many keys could exhaust the server's MaxAuthTries.
         s.append("    IdentitiesOnly yes\n");
-        s.append("    UserKnownHostsFile ").append(path(folder.knownHosts())).append('\n');
+        s.append("    UserKnownHostsFile ").append(path(directory.knownHosts())).append('\n');
         s.append("    GlobalKnownHostsFile /dev/null\n");
         s.append("    StrictHostKeyChecking yes\n");
         s.append("    PasswordAuthentication no\n");

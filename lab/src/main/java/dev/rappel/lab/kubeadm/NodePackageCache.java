@@ -28,8 +28,8 @@ public final class NodePackageCache {
 
     private final Path directory;
 
-    private NodePackageCache(Path folder) {
-        this.directory = folder;
+    private NodePackageCache(Path directory) {
+        this.directory = directory;
     }
 
     /**
@@ -74,7 +74,7 @@ public final class NodePackageCache {
         // Hosts request the image concurrently.
         synchronized (NodePackageCache.class) {
             if (!Files.exists(archive)) {
-                run("image.sh", imageName(release), release.folder().toString(), archive.toString());
+                run("image.sh", imageName(release), release.directory().toString(), archive.toString());
             }
         }
         return archive;

@@ -86,7 +86,7 @@ public record LoadSpec(
     }
 
     public LoadSpec timeout(Duration time) {
-        return with(draft -> draft.patience = time);
+        return with(draft -> draft.timeout = time);
     }
 
     public LoadSpec valueSize(int bytes) {
@@ -122,7 +122,7 @@ public record LoadSpec(
         private int writers;
         private int readers;
         private Duration callDeadline;
-        private Duration patience;
+        private Duration timeout;
         private Duration verifyDeadline;
         private int valueSize;
         private String prefix;
@@ -136,7 +136,7 @@ public record LoadSpec(
             writers = from.writers;
             readers = from.readers;
             callDeadline = from.callDeadline;
-            patience = from.timeout;
+            timeout = from.timeout;
             verifyDeadline = from.verifyDeadline;
             valueSize = from.valueSize;
             prefix = from.prefix;
@@ -152,7 +152,7 @@ public record LoadSpec(
                     writers,
                     readers,
                     callDeadline,
-                    patience,
+                    timeout,
                     verifyDeadline,
                     valueSize,
                     prefix,

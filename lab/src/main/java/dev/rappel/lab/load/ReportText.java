@@ -158,7 +158,7 @@ record ReportText(LoadReport report) {
             columns.row(
                     "", "through", lost.members().stream().map(Object::toString).collect(Collectors.joining(" ")));
         }
-        return "\nlost\n" + columns.text() + more(report.lost().size());
+        return "\nlost\n" + columns.text() + omittedNote(report.lost().size());
     }
 
     private String wrongReads() {
@@ -174,10 +174,10 @@ record ReportText(LoadReport report) {
                     "sequence " + wrong.atLeast() + " was acknowledged",
                     "found " + wrong.found().orElse("nothing"));
         }
-        return "\nwrong reads\n" + columns.text() + more(report.wrongReadCount());
+        return "\nwrong reads\n" + columns.text() + omittedNote(report.wrongReadCount());
     }
 
-    private static String more(long all) {
+    private static String omittedNote(long all) {
         return all > MAX_ROWS ? "  … and " + (all - MAX_ROWS) + " more\n" : "";
     }
 

@@ -6,7 +6,7 @@ package dev.rappel.lab.process;
  */
 public interface ProgressListener {
     /** A listener that ignores all progress. */
-    ProgressListener SILENT = what -> new Step() {};
+    ProgressListener NO_OP = what -> new Step() {};
 
     /**
      * Starts a step with a user-facing description, such as "host image: installing 212 packages".

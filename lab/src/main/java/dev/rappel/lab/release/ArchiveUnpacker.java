@@ -67,11 +67,11 @@ record ArchiveUnpacker(Limits limits) {
         } catch (IOException | IllegalArgumentException e) {
             throw refused(archive, "it cannot be read: " + e.getMessage()).cause(e);
         }
-        for (String program : new String[] {"etcd", "etcdctl", "etcdutl"}) {
-            Path path = into.resolve(id.topDirectory()).resolve(program);
-            boolean needed = !program.equals("etcdutl") || id.version().hasEtcdutl();
+        for (String binary : new String[] {"etcd", "etcdctl", "etcdutl"}) {
+            Path path = into.resolve(id.topDirectory()).resolve(binary);
+            boolean needed = !binary.equals("etcdutl") || id.version().hasEtcdutl();
             if (needed && !Files.isExecutable(path)) {
-                throw refused(archive, "it is missing the executable " + id.topDirectory() + "/" + program);
+                throw refused(archive, "it is missing the executable " + id.topDirectory() + "/" + binary);
             }
         }
     }
@@ -115,7 +115,7 @@ record ArchiveUnpacker(Limits limits) {
             throw refused(archive, "it contains %s twice".formatted(quoted(entry.getName())));
         }
         writing(target, () -> Files.createDirectories(target.toAbsolutePath().getParent()));
-        boolean program = (entry.getMode() & 0111) != 0;
+        boolean executable = (entry.getMode() & 0111) != 0;
         byte[] buffer = new byte[1 << 16];
         // Report write errors separately, so that they are not blamed on the archive.
         OutputStream out = opened(target);
@@ -130,7 +130,7 @@ record ArchiveUnpacker(Limits limits) {
         writing(
                 target,
                 () -> Files.setPosixFilePermissions(
-                        target, PosixFilePermissions.fromString(program ? "rwxr-xr-x" : "rw-r--r--")));
+                        target, PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--")));
     }
 
     private static OutputStream opened(Path target) throws Failure, InterruptedException {

@@ -12,20 +12,20 @@ import java.util.Optional;
  * A user-specified directory of archives. Each archive is next to a {@code SHA256SUMS}, either at
  * the top level or in a version subdirectory such as {@code v3.7.1}.
  */
-record DirectoryReleaseSource(Path folder) implements ReleaseSource {
+record DirectoryReleaseSource(Path directory) implements ReleaseSource {
     @Override
     public String name() {
-        return "RAPPEL_RELEASES=" + folder;
+        return "RAPPEL_RELEASES=" + directory;
     }
 
     @Override
     public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(directory)) {
             throw Failure.of(Failure.Kind.USAGE, "RAPPEL_RELEASES is not a directory")
-                    .why(folder + (Files.exists(folder) ? " is a file" : " does not exist"))
+                    .why(directory + (Files.exists(directory) ? " is a file" : " does not exist"))
                     .help("set RAPPEL_RELEASES to a directory of etcd archives or a mirror URL, or unset it");
         }
-        Optional<Path> archive = archive(folder, id);
+        Optional<Path> archive = archive(directory, id);
         if (archive.isEmpty()) {
             return new Outcome.Absent(
                     "found neither %s nor %s/%s".formatted(id.archiveName(), id.versionDirectory(), id.archiveName()));
@@ -47,8 +47,8 @@ record DirectoryReleaseSource(Path folder) implements ReleaseSource {
     }
 
     /** Finds the archive in either directory layout. */
-    static Optional<Path> archive(Path folder, ReleaseId id) {
-        return List.of(folder.resolve(id.versionDirectory()), folder).stream()
+    static Optional<Path> archive(Path directory, ReleaseId id) {
+        return List.of(directory.resolve(id.versionDirectory()), directory).stream()
                 .map(f -> f.resolve(id.archiveName()))
                 .filter(Files::isRegularFile)
                 .findFirst();

@@ -75,7 +75,7 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
             }
             step.now("packing");
             Path archive = work.resolve(id.archiveName());
-            ArchiveWriter.write(id, programs(out), readme(id, toolchain), archive);
+            ArchiveWriter.write(id, binaries(out), readme(id, toolchain), archive);
             return new Outcome.Found(
                     archive, Sha256.of(archive), new ArchiveOrigin(ArchiveOrigin.Kind.BUILT, toolchain.version()));
         } catch (NoGo e) {
@@ -110,10 +110,10 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
      * Returns the paths of the built binaries. {@code go build} names each binary after its directory, so the etcd
      * binary is named "server".
      */
-    private static Map<String, Path> programs(Path out) {
-        Map<String, Path> programs = new LinkedHashMap<>();
-        BINARIES.forEach((name, directory) -> programs.put(name, out.resolve(directory)));
-        return programs;
+    private static Map<String, Path> binaries(Path out) {
+        Map<String, Path> binaries = new LinkedHashMap<>();
+        BINARIES.forEach((name, directory) -> binaries.put(name, out.resolve(directory)));
+        return binaries;
     }
 
     /**

@@ -48,7 +48,7 @@ final class HttpDownload implements AutoCloseable {
         record NotThere() implements Result {}
 
         /** The download failed. */
-        record Trouble(String reason) implements Result {}
+        record Failed(String reason) implements Result {}
     }
 
     /**
@@ -73,17 +73,17 @@ final class HttpDownload implements AutoCloseable {
                 case Answer.Elsewhere redirect -> {
                     Optional<URI> next = next(uri, redirect.location());
                     if (next.isEmpty()) {
-                        return new Result.Trouble(shown(uri) + " redirects to an invalid URL");
+                        return new Result.Failed(shown(uri) + " redirects to an invalid URL");
                     }
                     if (!mayFollow(uri, next.get())) {
-                        return new Result.Trouble("%s redirects from https to plain http (%s); not followed"
+                        return new Result.Failed("%s redirects from https to plain http (%s); not followed"
                                 .formatted(shown(uri), shown(next.get())));
                     }
                     uri = next.get();
                 }
             }
         }
-        return new Result.Trouble(shown(from) + " redirects more than " + MAX_REDIRECTS + " times");
+        return new Result.Failed(shown(from) + " redirects more than " + MAX_REDIRECTS + " times");
     }
 
     private sealed interface Answer {
@@ -104,7 +104,7 @@ final class HttpDownload implements AutoCloseable {
                 answer.cancel(true);
             }
         } catch (TransferException e) {
-            return trouble(e.reason);
+            return failed(e.reason);
         } catch (IOException e) {
             throw DiskErrorExplainer.of("downloading " + to.getFileName(), to, e);
         }
@@ -117,13 +117,13 @@ final class HttpDownload implements AutoCloseable {
             case 301, 302, 303, 307, 308 ->
                 new Answer.Elsewhere(response.headers().firstValue("Location").orElse(""));
             case 404, 410 -> new Answer.Ended(new Result.NotThere());
-            case 401, 403 -> trouble(host + " denied access (HTTP " + status + ")");
-            default -> trouble(host + " returned HTTP " + status);
+            case 401, 403 -> failed(host + " denied access (HTTP " + status + ")");
+            default -> failed(host + " returned HTTP " + status);
         };
     }
 
-    private static Answer trouble(String reason) {
-        return new Answer.Ended(new Result.Trouble(reason));
+    private static Answer failed(String reason) {
+        return new Answer.Ended(new Result.Failed(reason));
     }
 
     /** A server or network failure. */
@@ -144,11 +144,11 @@ final class HttpDownload implements AutoCloseable {
             try {
                 return answer.get(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                Duration silent = file.silence();
-                if (!file.hasBegun() && silent.compareTo(timeouts.answer()) > 0) {
+                Duration idle = file.idleTime();
+                if (!file.hasBegun() && idle.compareTo(timeouts.answer()) > 0) {
                     throw new TransferException(host + " did not respond within " + seconds(timeouts.answer()));
                 }
-                if (file.hasBegun() && silent.compareTo(timeouts.stall()) > 0) {
+                if (file.hasBegun() && idle.compareTo(timeouts.stall()) > 0) {
                     throw new TransferException("%s sent nothing for %s after %s"
                             .formatted(host, seconds(timeouts.stall()), file.progress()));
                 }

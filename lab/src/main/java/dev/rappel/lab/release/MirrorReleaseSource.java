@@ -51,8 +51,8 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
                 step.now(HttpDownload.shown(base));
                 Path digests = work.resolve(ReleaseId.SUMS);
                 HttpDownload.Result result = get(download, directory + ReleaseId.SUMS, digests, step);
-                if (result instanceof HttpDownload.Result.Trouble(String trouble)) {
-                    return new Outcome.Absent(trouble);
+                if (result instanceof HttpDownload.Result.Failed(String error)) {
+                    return new Outcome.Absent(error);
                 }
                 if (result instanceof HttpDownload.Result.NotThere) {
                     continue;
@@ -84,7 +84,7 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
                 new Outcome.Found(archive, expectedSha256, new ArchiveOrigin(kind, urlWithoutCredentials(directory)));
             case HttpDownload.Result.NotThere notThere ->
                 new Outcome.Absent("it lists %s, but the file is missing (HTTP 404)".formatted(id.archiveName()));
-            case HttpDownload.Result.Trouble trouble -> new Outcome.Absent(trouble.reason());
+            case HttpDownload.Result.Failed error -> new Outcome.Absent(error.reason());
         };
     }
 

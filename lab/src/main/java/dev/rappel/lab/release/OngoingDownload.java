@@ -79,7 +79,7 @@ final class OngoingDownload implements AutoCloseable {
         return path;
     }
 
-    Duration silence() {
+    Duration idleTime() {
         return Duration.ofNanos(System.nanoTime() - lastNanos.get());
     }
 

@@ -9,22 +9,22 @@ import java.util.Optional;
  *
  * @param archive the archive in the store
  * @param sha256 the archive's SHA-256, in hex
- * @param folder the directory of extracted binaries; owned by the store and read-only for callers
+ * @param directory the directory of extracted binaries; owned by the store and read-only for callers
  */
 public record Release(
-        EtcdVersion version, ReleaseArch arch, Path archive, String sha256, Path folder, ArchiveOrigin origin) {
+        EtcdVersion version, ReleaseArch arch, Path archive, String sha256, Path directory, ArchiveOrigin origin) {
 
     public Path etcd() {
-        return folder.resolve("etcd");
+        return directory.resolve("etcd");
     }
 
     public Path etcdctl() {
-        return folder.resolve("etcdctl");
+        return directory.resolve("etcdctl");
     }
 
     /** Returns the path of etcdutl, or empty for releases before 3.5, which do not include it. */
     public Optional<Path> etcdutl() {
-        return Optional.of(folder.resolve("etcdutl")).filter(Files::exists);
+        return Optional.of(directory.resolve("etcdutl")).filter(Files::exists);
     }
 
     /** Whether this is the archive that etcd published; see {@link ArchiveOrigin}. */

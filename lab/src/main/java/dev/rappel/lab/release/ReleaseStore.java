@@ -38,8 +38,8 @@ public final class ReleaseStore {
      *
      * @param environment checked for {@code RAPPEL_RELEASES}
      */
-    public ReleaseStore(Path folder, Map<String, String> environment, ReleaseTimeouts timeouts) {
-        this(folder, environment, MirrorReleaseSource.ETCD, timeouts);
+    public ReleaseStore(Path directory, Map<String, String> environment, ReleaseTimeouts timeouts) {
+        this(directory, environment, MirrorReleaseSource.ETCD, timeouts);
     }
 
     /**
@@ -47,8 +47,8 @@ public final class ReleaseStore {
      *
      * @param etcd the base URL of the official downloads
      */
-    ReleaseStore(Path folder, Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts) {
-        this.directory = folder.toAbsolutePath().normalize();
+    ReleaseStore(Path directory, Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts) {
+        this.directory = directory.toAbsolutePath().normalize();
         this.environment = Map.copyOf(environment);
         this.etcd = etcd;
         this.timeouts = timeouts;
@@ -108,7 +108,7 @@ public final class ReleaseStore {
     public Optional<Release> find(EtcdVersion version, ReleaseArch arch) throws Failure, InterruptedException {
         ReleaseId id = new ReleaseId(version, arch);
         Optional<Path> archive = DirectoryReleaseSource.archive(directory, id);
-        return archive.isEmpty() ? Optional.empty() : Optional.of(ready(id, archive.get(), ProgressListener.SILENT));
+        return archive.isEmpty() ? Optional.empty() : Optional.of(ready(id, archive.get(), ProgressListener.NO_OP));
     }
 
     /** Lists the stored archives by version, without verifying them. */
@@ -202,7 +202,7 @@ public final class ReleaseStore {
                     id.arch(),
                     archive,
                     sha256,
-                    unpacked.programs(sha256, id),
+                    unpacked.binaries(sha256, id),
                     OriginFile.read(archive, sha256));
         } catch (IOException e) {
             throw DiskErrorExplainer.of("reading " + archive, directory, e);

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lists the archives in a store directory, tolerating concurrent writers. */
-record ReleaseStoreListing(Path folder) {
+record ReleaseStoreListing(Path directory) {
     /** Returns the archives that the store would use, sorted by version. */
     List<StoredArchive> all() throws IOException {
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
         List<StoredArchive> found = new ArrayList<>();
         for (Path file : candidates()) {
             Optional<ReleaseId> id = ReleaseId.ofArchive(file.getFileName().toString());
             if (id.isPresent()
-                    && DirectoryReleaseSource.archive(folder, id.get()).equals(Optional.of(file))) {
+                    && DirectoryReleaseSource.archive(directory, id.get()).equals(Optional.of(file))) {
                 found.add(new StoredArchive(
                         id.get().version(), id.get().arch(), file, Files.size(file), OriginFile.read(file)));
             }
@@ -33,7 +33,7 @@ record ReleaseStoreListing(Path folder) {
     /** Returns the files in the store directory and its version subdirectories. */
     private List<Path> candidates() throws IOException {
         List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> top = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> top = Files.newDirectoryStream(directory)) {
             for (Path path : top) {
                 files.add(path);
                 if (path.getFileName().toString().startsWith("v") && Files.isDirectory(path)) {

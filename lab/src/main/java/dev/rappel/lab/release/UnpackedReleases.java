@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  * The extracted archives of a store. Each directory is named after its archive's SHA-256, so an
  * archive is extracted only once and is never confused with another of the same version.
  */
-record UnpackedReleases(Path folder) {
+record UnpackedReleases(Path root) {
     /** The name of the file that lists the checksums of the extracted files. This file is written last. */
     private static final String CONTENT = "CONTENT";
 
     /** Whether the extracted copy exists and is unmodified. */
     boolean isIntact(String sha256) throws IOException {
-        Path directory = folder.resolve(sha256);
+        Path directory = root.resolve(sha256);
         ChecksumFile content = ChecksumFile.read(directory.resolve(CONTENT));
         for (Map.Entry<String, String> file : content.byName().entrySet()) {
             Path path = directory.resolve(file.getKey());
@@ -37,8 +37,8 @@ record UnpackedReleases(Path folder) {
             Files.createDirectories(fresh);
             new ArchiveUnpacker(ArchiveUnpacker.Limits.usual()).unpack(archive, id, fresh);
             content(fresh).write(fresh.resolve(CONTENT));
-            Files.createDirectories(folder);
-            Path directory = folder.resolve(sha256);
+            Files.createDirectories(root);
+            Path directory = root.resolve(sha256);
             if (Files.exists(directory)) {
                 // Move the corrupt copy aside atomically, so that no reader sees it partially
                 // deleted.
@@ -46,13 +46,13 @@ record UnpackedReleases(Path folder) {
             }
             Files.move(fresh, directory, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw DiskErrorExplainer.of("unpacking " + archive.getFileName(), folder, e);
+            throw DiskErrorExplainer.of("unpacking " + archive.getFileName(), root, e);
         }
     }
 
     /** Returns the directory of an extracted archive's binaries. */
-    Path programs(String sha256, ReleaseId id) {
-        return folder.resolve(sha256).resolve(id.topDirectory());
+    Path binaries(String sha256, ReleaseId id) {
+        return root.resolve(sha256).resolve(id.topDirectory());
     }
 
     private static ChecksumFile content(Path root) throws IOException {

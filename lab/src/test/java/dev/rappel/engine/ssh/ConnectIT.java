@@ -60,11 +60,11 @@ final class ConnectIT {
     private static LabHosts hosts;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @BeforeAll
     static void up() throws Exception {
-        docker = DockerCli.ready(CACHE, ProgressListener.SILENT);
+        docker = DockerCli.ready(CACHE, ProgressListener.NO_OP);
         HostOptions plain = HostOptions.standard();
         hosts = LabHosts.up(
                 docker,
@@ -74,12 +74,12 @@ final class ConnectIT {
                         new HostSpec("plain", plain),
                         new HostSpec("port", plain.withSshPort(2222)),
                         new HostSpec("inner", plain.withBehindJump())),
-                ProgressListener.SILENT);
+                ProgressListener.NO_OP);
     }
 
     @AfterAll
     static void down() throws Exception {
-        LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT);
+        LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP);
     }
 
     /** A target that uses the lab's ssh configuration and extra arguments. */
@@ -154,7 +154,7 @@ final class ConnectIT {
                         "-p",
                         String.valueOf(port),
                         "-o",
-                        "UserKnownHostsFile=" + folder.resolve("known"),
+                        "UserKnownHostsFile=" + directory.resolve("known"),
                         "-o",
                         "StrictHostKeyChecking=accept-new");
                 try (SshConnection connection = connector.connect(target, LIMIT)) {
@@ -204,7 +204,7 @@ final class ConnectIT {
         jump.script("/usr/sbin/sshd -p 2601 -o PasswordAuthentication=yes"
                         + " -o AuthenticationMethods=publickey,password")
                 .expect();
-        Path config = folder.resolve("config");
+        Path config = directory.resolve("config");
         Files.writeString(config, """
             Host jump
               Port 2601
@@ -214,14 +214,14 @@ final class ConnectIT {
               ControlPath %s/%%C
             Host *
               Include %s
-            """.formatted(folder, hosts.directory().sshConfig()));
+            """.formatted(directory, hosts.directory().sshConfig()));
         SshTarget inner = SshTarget.of("inner", "inner").withArguments(List.of("-F", config.toString()));
 
         Failure refused = failure(inner);
         assertThat(refused.why()).contains("requires a second authentication method");
         assertThat(refused.help()).contains("ControlMaster");
 
-        Path person = Files.writeString(folder.resolve("person"), "#!/bin/sh\necho open sesame\n");
+        Path person = Files.writeString(directory.resolve("person"), "#!/bin/sh\necho open sesame\n");
         assertThat(person.toFile().setExecutable(true)).isTrue();
         String file = config.toString();
         LocalCommand.of("ssh", "-F", file, LabHosts.JUMP, "true")
@@ -243,8 +243,8 @@ final class ConnectIT {
      */
     @Test
     void proxy_command_and_known_hosts_command_are_used() throws Exception {
-        Path config = folder.resolve("config");
-        Path used = folder.resolve("used");
+        Path config = directory.resolve("config");
+        Path used = directory.resolve("used");
         Files.writeString(config, """
             Host jump plain
               ProxyCommand bash -c 'echo %%n >>%s; exec 3<>/dev/tcp/%%h/%%p; cat <&3 & exec cat >&3'
@@ -277,8 +277,8 @@ final class ConnectIT {
                 .expect()
                 .out()
                 .split(" ", 2)[1];
-        Path plainList = Files.writeString(folder.resolve("revoked"), key);
-        Path list = folder.resolve("krl");
+        Path plainList = Files.writeString(directory.resolve("revoked"), key);
+        Path list = directory.resolve("krl");
         LocalCommand.of("ssh-keygen", "-q", "-k", "-f", list.toString(), plainList.toString())
                 .expect();
         for (Path file : List.of(plainList, list)) {
@@ -288,7 +288,7 @@ final class ConnectIT {
                     .connect(target("port", "-o", "RevokedHostKeys=" + file), LIMIT)
                     .close();
         }
-        assertThat(failure(target("port", "-o", "RevokedHostKeys=" + folder)).why())
+        assertThat(failure(target("port", "-o", "RevokedHostKeys=" + directory)).why())
                 .contains("no host key can be trusted");
     }
 
@@ -305,7 +305,7 @@ final class ConnectIT {
         plain.script("/usr/sbin/sshd -p 2503 -o MACs=umac-128-etm@openssh.com").expect();
         plain.script("/usr/sbin/sshd -p 2504 -o Ciphers=aes128-ctr -o MACs=umac-128-etm@openssh.com")
                 .expect();
-        Path known = folder.resolve("known");
+        Path known = directory.resolve("known");
         String[] keys = new String[14];
         for (int i = 0; i < keys.length; i += 2) {
             keys[i] = "-o";
@@ -375,7 +375,7 @@ final class ConnectIT {
     @Test
     void a_changed_host_key_is_refused_with_both_fingerprints_and_the_line() throws Exception {
         LabHost port = hosts.host("port");
-        Path known = folder.resolve("known");
+        Path known = directory.resolve("known");
         Files.writeString(known, "[" + port.address() + "]:2222 " + publicKey(keyPair("ed25519", "")) + "\n");
 
         Failure f = failure(target("port", "-o", "UserKnownHostsFile=" + known));
@@ -388,7 +388,7 @@ final class ConnectIT {
 
     @Test
     void a_host_that_is_not_known_is_refused_unless_the_configuration_accepts_new_ones() throws Exception {
-        Path known = folder.resolve("known");
+        Path known = directory.resolve("known");
         String file = "UserKnownHostsFile=" + known;
 
         assertThat(failure(target("plain", "-o", file)).why())
@@ -421,7 +421,7 @@ final class ConnectIT {
             """);
         hosts.host("plain").awaitSsh(LIMIT);
         for (String type : List.of("rsa", "ecdsa")) {
-            Path known = folder.resolve(type);
+            Path known = directory.resolve(type);
             String key = hosts.host("plain")
                     .exec("cat /etc/ssh/ssh_host_" + type + "_key.pub")
                     .out();
@@ -436,7 +436,7 @@ final class ConnectIT {
 
     @Test
     void a_revoked_key_is_refused_although_it_is_known_as_well() throws Exception {
-        Path known = folder.resolve("known");
+        Path known = directory.resolve("known");
         String scanned = LocalCommand.of(
                         "ssh-keyscan", "-t", "ed25519", hosts.host("plain").address())
                 .expect()
@@ -489,7 +489,7 @@ final class ConnectIT {
                         + at.formatted("HostCertificate", hostKey.getFileName() + "-cert.pub")
                         + at.formatted("TrustedUserCAKeys", authority.getFileName() + ".pub"))
                 .expect();
-        Path known = folder.resolve("known");
+        Path known = directory.resolve("known");
         Files.writeString(known, "@cert-authority * " + publicKey(authority) + "\n");
         SshTarget target = withKey(key, known, "-p", String.valueOf(port));
         try (SshConnector connector = connector();
@@ -535,10 +535,10 @@ final class ConnectIT {
 
     @Test
     void the_agent_logs_in_and_its_many_keys_do_not_use_up_the_tries() throws Exception {
-        Path socket = folder.resolve("agent");
+        Path socket = directory.resolve("agent");
         Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("agent.log").toFile())
+                .redirectOutput(directory.resolve("agent.log").toFile())
                 .start();
         try {
             for (int i = 0; i < 200 && !Files.exists(socket); i++) {
@@ -585,13 +585,13 @@ final class ConnectIT {
                 address("plain"),
                 OptionalInt.empty(),
                 Optional.of("ops"),
-                Optional.of(folder.resolve("nokey").toString()),
+                Optional.of(directory.resolve("nokey").toString()),
                 Optional.empty(),
                 Optional.empty(),
                 // All but the key.
                 withKey(key).arguments().subList(0, 8),
                 Optional.empty());
-        assertThat(failure(bare).why()).contains(folder.resolve("nokey") + " does not exist");
+        assertThat(failure(bare).why()).contains(directory.resolve("nokey") + " does not exist");
     }
 
     @Test
@@ -629,8 +629,8 @@ final class ConnectIT {
 
     @Test
     void a_silent_or_non_ssh_port_fails_within_the_timeout() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            assertThat(failure(local(silent)).why()).contains("no SSH banner arrived within 1 s");
+        try (ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            assertThat(failure(local(unresponsive)).why()).contains("no SSH banner arrived within 1 s");
         }
         try (ServerSocket web = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> answer(web, "HTTP/1.1 400 Bad Request\r\n\r\n"));
@@ -679,7 +679,7 @@ final class ConnectIT {
 
     @Test
     void an_invalid_configuration_is_reported_with_the_error_from_ssh() throws Exception {
-        Path config = folder.resolve("config");
+        Path config = directory.resolve("config");
         Files.writeString(config, "Host *\n  NoSuchSetting yes\n");
 
         Failure f = failure(SshTarget.of("plain", "plain").withArguments(List.of("-F", config.toString())));
@@ -691,19 +691,19 @@ final class ConnectIT {
     @Test
     void explicit_settings_apply_without_an_ssh_client() throws Exception {
         SshConfigQuery reader =
-                new SshConfigQuery(new LocalUserAndHost("eva", folder, Map.of()), folder.resolve("etc"));
+                new SshConfigQuery(new LocalUserAndHost("eva", directory, Map.of()), directory.resolve("etc"));
         SshSettings settings = reader.read(new SshConfigQuery.Query(
                 "web1", OptionalInt.of(2222), Optional.of("ops"), Optional.of("~/key"), List.of()));
         assertThat(settings.where()).isEqualTo("ops@web1:2222");
-        assertThat(settings.identityFiles()).containsExactly(folder.resolve("key"));
+        assertThat(settings.identityFiles()).containsExactly(directory.resolve("key"));
     }
 
     @Test
     void waiting_for_a_connection_ends_when_the_thread_is_interrupted() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        try (ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 SshConnector connector = connector()) {
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> connector.connect(local(silent), LIMIT)).isInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> connector.connect(local(unresponsive), LIMIT)).isInstanceOf(InterruptedException.class);
         }
     }
 
@@ -780,7 +780,7 @@ final class ConnectIT {
     }
 
     private Path keyPair(String type, String passphrase, String... more) throws Exception {
-        Path key = folder.resolve("key" + System.nanoTime());
+        Path key = directory.resolve("key" + System.nanoTime());
         List<String> words =
                 new ArrayList<>(List.of("ssh-keygen", "-q", "-t", type, "-N", passphrase, "-f", key.toString()));
         words.addAll(List.of(more));

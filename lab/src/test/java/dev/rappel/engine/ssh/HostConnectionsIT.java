@@ -159,13 +159,13 @@ final class HostConnectionsIT {
     @ValueSource(strings = {"plain", "asks", "fish", "chatty"})
     void a_script_runs_alike_whatever_the_login_shell_says_and_speaks(String name) throws Exception {
         String odd = "a'b\n\\ $HOME \"x\" `id` ü";
-        for (RunAs rights : List.of(RunAs.LOGIN, ROOT, RunAs.of("daemon"))) {
-            HostAccess host = links.to(name, rights);
+        for (RunAs privileges : List.of(RunAs.LOGIN, ROOT, RunAs.of("daemon"))) {
+            HostAccess host = links.to(name, privileges);
             ScriptResult reply = host.run(
                     script("id -un; printf '%s|%s' \"$1\" $#; ls /nix >&2; echo $LC_ALL $PWD; exit 7", odd, ""));
             assertThat(reply.status()).isEqualTo(7);
             assertThat(reply.out())
-                    .isEqualTo(rights.user().orElse(hosts.host(name).user()) + "\n" + odd + "|2C /\n");
+                    .isEqualTo(privileges.user().orElse(hosts.host(name).user()) + "\n" + odd + "|2C /\n");
             assertThat(reply.err()).isEqualTo("ls: cannot access '/nix': No such file or directory\n");
         }
     }
@@ -174,7 +174,7 @@ final class HostConnectionsIT {
     void read_only_scripts_are_pipelined_and_return_in_order() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         List<ScriptResult> replies = new ArrayList<>();
-        host.look(List.of(script("id -un"), script("cat; echo >&2 no; exit 3"), script("echo $1", "x")), replies::add);
+        host.observeAll(List.of(script("id -un"), script("cat; echo >&2 no; exit 3"), script("echo $1", "x")), replies::add);
         assertThat(replies)
                 .containsExactly(
                         new ScriptResult(0, "root\n", ""),
@@ -188,7 +188,7 @@ final class HostConnectionsIT {
         List<ScriptResult> replies = new ArrayList<>();
         Script hangs = Script.of("sleep 1234", Duration.ofMillis(500));
         Failure failure =
-                failure(() -> host.look(List.of(script("echo 1"), hangs, script("touch /tmp/after")), replies::add));
+                failure(() -> host.observeAll(List.of(script("echo 1"), hangs, script("touch /tmp/after")), replies::add));
         assertThat(failure.getMessage()).contains("did not finish within 0.5 s", "sleep 1234");
         assertThat(replies).containsExactly(new ScriptResult(0, "1\n", ""));
         assertThat(host.run(script("pgrep -f 'sleep 1234'; ls /tmp/after")).out())
@@ -493,8 +493,8 @@ final class HostConnectionsIT {
     }
 
     /** Starts a script that goes on for long, and waits until it is at work. */
-    private static void begin(HostConnections on, String host, RunAs rights, String seconds) throws Exception {
-        HostAccess access = on.to(host, rights);
+    private static void begin(HostConnections on, String host, RunAs privileges, String seconds) throws Exception {
+        HostAccess access = on.to(host, privileges);
         Thread.ofVirtual().start(() -> {
             try {
                 ScriptResult _ = access.run(script("sleep " + seconds + "; echo >>/tmp/twice"));
@@ -534,10 +534,10 @@ final class HostConnectionsIT {
     @Test
     void the_next_run_kills_only_the_orphaned_scripts_of_a_dead_run() throws Exception {
         links.lock("plain", "a run that will be killed");
-        for (RunAs rights : List.of(RunAs.LOGIN, ROOT, RunAs.of("daemon"))) {
+        for (RunAs privileges : List.of(RunAs.LOGIN, ROOT, RunAs.of("daemon"))) {
             // On purpose: the script was done, and this stays.
-            String stays = "sleep 480" + rights.user().orElse("ops").length();
-            ScriptResult _ = links.to("plain", rights).run(script(stays + " >/dev/null 2>&1 &"));
+            String stays = "sleep 480" + privileges.user().orElse("ops").length();
+            ScriptResult _ = links.to("plain", privileges).run(script(stays + " >/dev/null 2>&1 &"));
         }
         begin(links, "plain", RunAs.LOGIN, "4810");
         begin(links, "plain", ROOT, "4811");
@@ -654,8 +654,8 @@ final class HostConnectionsIT {
             """);
         try {
             links.lock("chatty", "a test");
-            for (RunAs rights : List.of(RunAs.LOGIN, ROOT)) {
-                HostAccess access = links.to("chatty", rights);
+            for (RunAs privileges : List.of(RunAs.LOGIN, ROOT)) {
+                HostAccess access = links.to("chatty", privileges);
                 String uses = "cat <<E\nhere\nE\nstat -c %a /; cd /; cd bin; echo /etc/host[n]ame; env | grep TMP";
                 assertThat(access.run(script(uses))).isEqualTo(new ScriptResult(1, "here\n755\n/etc/hostname\n", ""));
                 Script late = Script.of("sleep 4714 & sleep 4715", Duration.ofMillis(1500));

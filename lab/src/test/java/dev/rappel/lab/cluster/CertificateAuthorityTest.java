@@ -25,12 +25,12 @@ final class CertificateAuthorityTest {
     private static final List<String> NAMES = List.of("172.30.0.2", "127.0.0.1", "localhost", "n1");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @EnumSource(KeyFormat.class)
     void a_member_gets_a_certificate_for_all_its_names_and_both_directions(KeyFormat form) throws Exception {
-        CertificateAuthority pki = CertificateAuthority.create(folder, form, Clock.systemUTC());
+        CertificateAuthority pki = CertificateAuthority.create(directory, form, Clock.systemUTC());
         X509Certificate server =
                 CertificateAuthority.parse(pki.issue("n1", NAMES, pki.newKey()).certificate());
         X509Certificate ca = CertificateAuthority.parse(Files.readString(pki.ca()));
@@ -48,14 +48,14 @@ final class CertificateAuthorityTest {
     @ParameterizedTest
     @EnumSource(KeyFormat.class)
     void the_machine_is_a_client_only_and_its_keys_are_its_own(KeyFormat form) throws Exception {
-        CertificateAuthority pki = CertificateAuthority.create(folder, form, Clock.systemUTC());
+        CertificateAuthority pki = CertificateAuthority.create(directory, form, Clock.systemUTC());
         assertThat(CertificateAuthority.parse(Files.readString(pki.client())).getExtendedKeyUsage())
                 .containsExactly("1.3.6.1.5.5.7.3.2");
-        for (Path secret : List.of(pki.clientKey(), folder.resolve("ca-key.pem"))) {
+        for (Path secret : List.of(pki.clientKey(), directory.resolve("ca-key.pem"))) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
                     .isEqualTo("rw-------");
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder("ca.pem", "ca-key.pem", "client.pem", "client-key.pem");
         }
@@ -65,8 +65,8 @@ final class CertificateAuthorityTest {
     @ParameterizedTest
     @EnumSource(KeyFormat.class)
     void an_authority_opened_again_issues_what_the_first_one_trusts(KeyFormat form) throws Exception {
-        CertificateAuthority.create(folder, form, Clock.systemUTC());
-        CertificateAuthority again = CertificateAuthority.open(folder, form, Clock.systemUTC());
+        CertificateAuthority.create(directory, form, Clock.systemUTC());
+        CertificateAuthority again = CertificateAuthority.open(directory, form, Clock.systemUTC());
         CertificateAuthority.parse(again.issue("n4", NAMES, again.newKey()).certificate())
                 .verify(CertificateAuthority.parse(Files.readString(again.ca())).getPublicKey());
     }
@@ -75,7 +75,7 @@ final class CertificateAuthorityTest {
     void it_is_valid_from_an_hour_ago_for_hosts_whose_clock_is_behind() throws Exception {
         Instant now = Instant.parse("2031-05-06T07:08:09Z");
         CertificateAuthority pki =
-                CertificateAuthority.create(folder, KeyFormat.PKCS8, Clock.fixed(now, ZoneOffset.UTC));
+                CertificateAuthority.create(directory, KeyFormat.PKCS8, Clock.fixed(now, ZoneOffset.UTC));
         X509Certificate server =
                 CertificateAuthority.parse(pki.issue("n1", NAMES, pki.newKey()).certificate());
         server.checkValidity(Date.from(now.minusSeconds(3600)));
@@ -87,10 +87,10 @@ final class CertificateAuthorityTest {
     @EnumSource(KeyFormat.class)
     void openssl_writes_the_key_exactly_so(KeyFormat form) throws Exception {
         assumeTrue(onPath("openssl"), "no openssl on the PATH");
-        CertificateAuthority pki = CertificateAuthority.create(folder, form, Clock.systemUTC());
+        CertificateAuthority pki = CertificateAuthority.create(directory, form, Clock.systemUTC());
         CertificateAuthority.Identity member = pki.issue("n1", NAMES, pki.newKey());
-        Path key = Files.writeString(folder.resolve("n1-key.pem"), member.key());
-        Path certificate = Files.writeString(folder.resolve("n1.pem"), member.certificate());
+        Path key = Files.writeString(directory.resolve("n1-key.pem"), member.key());
+        Path certificate = Files.writeString(directory.resolve("n1.pem"), member.certificate());
 
         List<String> rewrite = switch (form) {
             case PKCS8 -> List.of("openssl", "pkey", "-in", key.toString());
@@ -126,6 +126,6 @@ final class CertificateAuthorityTest {
 
     private static boolean onPath(String program) {
         return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 }

@@ -22,7 +22,7 @@ final class FiveMembersIT {
                     .style(ConfigStyle.ENV)
                     .tls(TlsMode.mutual(KeyFormat.SEC1))
                     .withLearner();
-            LabCluster cluster = LabCluster.start(spec, lab.hosts(6), release, lab.folder(), TestLab.progress());
+            LabCluster cluster = LabCluster.start(spec, lab.hosts(6), release, lab.directory(), TestLab.progress());
             ClusterStatus status = cluster.settle(Duration.ofSeconds(30));
             assertThat(status.members()).hasSize(6);
             assertThat(status.members().stream().flatMap(m -> m.answer().stream()))

@@ -42,7 +42,7 @@ final class LabClusterIT {
     }
 
     private LabCluster start(ClusterSpec spec, Release release) throws Failure, InterruptedException {
-        return LabCluster.start(spec, lab.hosts(spec.hosts()), release, lab.folder(), TestLab.progress());
+        return LabCluster.start(spec, lab.hosts(spec.hosts()), release, lab.directory(), TestLab.progress());
     }
 
     private LabCluster three(String minor, TlsMode tls) throws Failure, InterruptedException {
@@ -100,7 +100,7 @@ final class LabClusterIT {
     @Test
     void another_process_finds_the_cluster_again_with_its_certificates() throws Exception {
         LabCluster cluster = three("3.7", TlsMode.mutual(KeyFormat.PKCS1));
-        LabCluster again = LabCluster.open(lab.folder(), lab.hosts(4)).orElseThrow();
+        LabCluster again = LabCluster.open(lab.directory(), lab.hosts(4)).orElseThrow();
         assertThat(again.members()).isEqualTo(cluster.members());
         assertThat(again.spec()).isEqualTo(cluster.spec());
         assertThat(again.status().isHealthy()).isTrue();
@@ -123,7 +123,7 @@ final class LabClusterIT {
                         .out())
                 .contains("3.7.1");
         again.wipe();
-        assertThat(LabCluster.open(lab.folder(), lab.hosts(4))).isEmpty();
+        assertThat(LabCluster.open(lab.directory(), lab.hosts(4))).isEmpty();
     }
 
     @ParameterizedTest
@@ -197,7 +197,7 @@ final class LabClusterIT {
                         .exec("ls /usr/local/bin/etcd /etc/systemd/system/etcd.service")
                         .ok())
                 .isFalse();
-        assertThat(Files.exists(lab.folder().resolve("cluster.json"))).isFalse();
+        assertThat(Files.exists(lab.directory().resolve("cluster.json"))).isFalse();
     }
 
     @Test
@@ -214,7 +214,7 @@ final class LabClusterIT {
         InterruptedException stopped = catchThrowableOfType(
                 InterruptedException.class,
                 () -> LabCluster.start(
-                        ClusterSpec.of(3, release.version()), lab.hosts(3), release, lab.folder(), interrupting));
+                        ClusterSpec.of(3, release.version()), lab.hosts(3), release, lab.directory(), interrupting));
         assertThat(stopped).isNotNull();
         Thread.interrupted(); // the next commands of this thread are to run
         for (LabHost host : lab.hosts(3)) {

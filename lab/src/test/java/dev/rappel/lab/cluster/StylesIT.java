@@ -48,7 +48,7 @@ final class StylesIT {
     @BeforeAll
     void up() throws Exception {
         lab = TestLab.up("it-cluster-styles", MINORS.size());
-        releases.add(StandIn34.release(lab.folder(), TestLab.progress()));
+        releases.add(StandIn34.release(lab.directory(), TestLab.progress()));
         for (String minor : MINORS.subList(1, MINORS.size())) {
             releases.add(lab.release(minor));
         }
@@ -70,16 +70,16 @@ final class StylesIT {
         });
     }
 
-    private void runs(ConfigStyle style, LabHost host, Release release, int turn) throws Failure, InterruptedException {
+    private void runs(ConfigStyle style, LabHost host, Release release, int iteration) throws Failure, InterruptedException {
         ClusterSpec spec = ClusterSpec.of(1, release.version())
                 .style(style)
-                .tls(TLS.get(turn % TLS.size()))
-                .restart(RESTARTS.get(turn % RESTARTS.size()));
-        spec = (turn / 2) % 2 == 0 ? spec.withSeparateWal() : spec;
+                .tls(TLS.get(iteration % TLS.size()))
+                .restart(RESTARTS.get(iteration % RESTARTS.size()));
+        spec = (iteration / 2) % 2 == 0 ? spec.withSeparateWal() : spec;
         String what = release.version() + " " + style.word() + " " + spec.tls();
 
         LabCluster cluster =
-                LabCluster.start(spec, List.of(host), release, lab.folder().resolve(host.name()), TestLab.progress());
+                LabCluster.start(spec, List.of(host), release, lab.directory().resolve(host.name()), TestLab.progress());
 
         // As a person would look: over SSH, as the normal user, with sudo.
         String url = cluster.members().getFirst().clientUrl();

@@ -26,7 +26,7 @@ final class TestLab {
     private TestLab(String name, int count) throws Failure, InterruptedException {
         this.name = name;
         this.docker = DockerCli.ready(cache, progress());
-        LabHosts.down(docker, cache, name, ProgressListener.SILENT); // what a killed run left
+        LabHosts.down(docker, cache, name, ProgressListener.NO_OP); // what a killed run left
         List<HostSpec> specs = IntStream.rangeClosed(1, count)
                 .mapToObj(i -> HostSpec.standard("n" + i))
                 .toList();
@@ -45,7 +45,7 @@ final class TestLab {
         return hosts.targets().get(index);
     }
 
-    Path folder() {
+    Path directory() {
         return hosts.directory().path();
     }
 
@@ -84,6 +84,6 @@ final class TestLab {
     }
 
     void down() throws Failure, InterruptedException {
-        LabHosts.down(docker, cache, name, ProgressListener.SILENT);
+        LabHosts.down(docker, cache, name, ProgressListener.NO_OP);
     }
 }

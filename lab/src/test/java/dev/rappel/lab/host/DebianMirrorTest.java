@@ -19,7 +19,7 @@ final class DebianMirrorTest {
     private static final String MIRROR = "https://mirror.example/company/debian";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     /** This machine, whose apt reads another configuration. */
     private record WithOwnApt(Path configuration, List<String> distribution) implements LocalMachine {
@@ -52,20 +52,20 @@ final class DebianMirrorTest {
     @BeforeEach
     void configuration() throws Exception {
         assumeTrue(LocalMachine.real().has("apt-get"), "this machine has no apt");
-        Files.createDirectories(folder.resolve("lists/partial"));
-        Files.createDirectories(folder.resolve("cache/archives/partial"));
-        Files.createDirectories(folder.resolve("sources"));
-        Files.writeString(folder.resolve("apt.conf"), """
+        Files.createDirectories(directory.resolve("lists/partial"));
+        Files.createDirectories(directory.resolve("cache/archives/partial"));
+        Files.createDirectories(directory.resolve("sources"));
+        Files.writeString(directory.resolve("apt.conf"), """
             Dir::Etc::SourceList "/dev/null";
             Dir::Etc::SourceParts "FOLDER/sources";
             Dir::State::Lists "FOLDER/lists";
             Dir::State::status "/dev/null";
             Dir::Cache "FOLDER/cache";
             Acquire::http::Proxy "http://127.0.0.1:3128";
-            """.replace("FOLDER", folder.toString()));
+            """.replace("FOLDER", directory.toString()));
         String arch = architecture();
         Files.writeString(
-                folder.resolve("lists/mirror.example_company_debian_dists_bookworm_main_binary-" + arch + "_Packages"),
+                directory.resolve("lists/mirror.example_company_debian_dists_bookworm_main_binary-" + arch + "_Packages"),
                 """
                 Package: base-files
                 Version: 12
@@ -84,14 +84,14 @@ final class DebianMirrorTest {
     }
 
     private DebianMirror found(String file, String text, String... distribution) throws Exception {
-        Files.writeString(folder.resolve("sources").resolve(file), text);
-        LocalMachine machine = new WithOwnApt(folder.resolve("apt.conf"), List.of(distribution));
-        return DebianMirror.of(machine, "", folder.resolve("own"));
+        Files.writeString(directory.resolve("sources").resolve(file), text);
+        LocalMachine machine = new WithOwnApt(directory.resolve("apt.conf"), List.of(distribution));
+        return DebianMirror.of(machine, "", directory.resolve("own"));
     }
 
     @Test
     void a_companys_mirror_is_taken_from_deb822_with_its_keys_and_proxy() throws Exception {
-        Path key = Files.writeString(folder.resolve("company.asc"), "key");
+        Path key = Files.writeString(directory.resolve("company.asc"), "key");
         String source = """
             Types: deb
             URIs: %s/
@@ -107,7 +107,7 @@ final class DebianMirrorTest {
 
     @Test
     void a_list_of_one_line_says_the_same() throws Exception {
-        Path key = Files.writeString(folder.resolve("company.gpg"), "key");
+        Path key = Files.writeString(directory.resolve("company.gpg"), "key");
         String line = "deb [trusted=yes signed-by=%s] %s bookworm main%n".formatted(key, MIRROR);
 
         assertThat(found("company.list", line, "debian"))

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The set-up of Docker on each kind of machine; the machine is scripted. */
 final class DockerSetupTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     /** A machine that says what it is and notes what is done to it. */
     private static final class Scripted implements LocalMachine {
         final Map<String, String> variables = new HashMap<>();
-        final Set<String> programs = new HashSet<>(Set.of("apt-get", "ssh-keygen", "iptables"));
+        final Set<String> binaries = new HashSet<>(Set.of("apt-get", "ssh-keygen", "iptables"));
         final List<String> done = new ArrayList<>();
         boolean root = true;
         List<String> distribution = List.of("debian");
@@ -50,7 +50,7 @@ final class DockerSetupTest {
 
         @Override
         public boolean has(String program) {
-            return programs.contains(program);
+            return binaries.contains(program);
         }
 
         @Override
@@ -66,7 +66,7 @@ final class DockerSetupTest {
             }
             done.add(line);
             if (line.contains("install") && line.contains("docker.io")) {
-                programs.addAll(Set.of("docker", "dockerd"));
+                binaries.addAll(Set.of("docker", "dockerd"));
             }
             if (line.equals("systemctl start docker")) {
                 answers = true;
@@ -76,7 +76,7 @@ final class DockerSetupTest {
     }
 
     private void ready(Scripted machine) throws Exception {
-        new DockerSetup(machine, new CacheDirectory(folder), ProgressListener.SILENT).run();
+        new DockerSetup(machine, new CacheDirectory(directory), ProgressListener.NO_OP).run();
     }
 
     private void refused(Scripted machine, String what, String help) {
@@ -91,7 +91,7 @@ final class DockerSetupTest {
     @Test
     void a_docker_that_answers_is_used_as_it_is() throws Exception {
         Scripted machine = new Scripted();
-        machine.programs.add("docker");
+        machine.binaries.add("docker");
         machine.answers = true;
         ready(machine);
         assertThat(machine.done).isEmpty();
@@ -100,7 +100,7 @@ final class DockerSetupTest {
     @Test
     void root_on_debian_gets_it_installed_and_started() throws Exception {
         Scripted machine = new Scripted();
-        machine.programs.remove("iptables");
+        machine.binaries.remove("iptables");
         ready(machine);
         assertThat(machine.done).hasSize(3);
         assertThat(machine.done.get(0)).startsWith("apt-get").endsWith("update");
@@ -111,7 +111,7 @@ final class DockerSetupTest {
     @Test
     void an_installed_docker_that_is_down_is_only_started() throws Exception {
         Scripted machine = new Scripted();
-        machine.programs.addAll(Set.of("docker", "dockerd"));
+        machine.binaries.addAll(Set.of("docker", "dockerd"));
         machine.distribution = List.of("fedora");
         ready(machine);
         assertThat(machine.done).containsExactly("systemctl start docker");
@@ -120,7 +120,7 @@ final class DockerSetupTest {
     @Test
     void a_client_without_a_daemon_counts_as_not_installed() throws Exception {
         Scripted machine = new Scripted();
-        machine.programs.add("docker");
+        machine.binaries.add("docker");
         ready(machine);
         assertThat(machine.done.get(1)).endsWith("install -y --no-install-recommends docker.io");
     }
@@ -142,7 +142,7 @@ final class DockerSetupTest {
     @Test
     void a_docker_that_the_user_named_is_never_replaced_by_ours() {
         Scripted machine = new Scripted();
-        machine.programs.add("docker");
+        machine.binaries.add("docker");
         machine.variables.put("DOCKER_HOST", "tcp://far:2375");
         refused(machine, "Docker is not responding", "DOCKER_HOST=tcp://far:2375");
     }
@@ -150,7 +150,7 @@ final class DockerSetupTest {
     @Test
     void a_user_who_may_not_use_it_is_told_how() {
         Scripted machine = new Scripted();
-        machine.programs.add("docker");
+        machine.binaries.add("docker");
         machine.root = false;
         machine.silence = "permission denied while trying to connect to the Docker daemon socket";
         refused(machine, "permission to use Docker", "docker group");

@@ -54,17 +54,17 @@ final class HostImageIT {
     }
 
     @Test
-    void a_full_disk_is_one_clear_line_and_leaves_nothing(@TempDir Path folder) throws Exception {
+    void a_full_disk_is_one_clear_line_and_leaves_nothing(@TempDir Path directory) throws Exception {
         DockerCli docker = DockerCli.ready(CACHE, new Shown());
         assumeTrue(
-                LocalCommand.of("mount", "-t", "tmpfs", "-o", "size=100m", "full", folder.toString())
+                LocalCommand.of("mount", "-t", "tmpfs", "-o", "size=100m", "full", directory.toString())
                         .run()
                         .ok(),
                 "only root can make a small file system");
         try {
-            CacheDirectory cache = new CacheDirectory(folder);
+            CacheDirectory cache = new CacheDirectory(directory);
             Files.createDirectories(cache.images());
-            HostImageBuild build = new HostImageBuild(docker, cache, ProgressListener.SILENT);
+            HostImageBuild build = new HostImageBuild(docker, cache, ProgressListener.NO_OP);
 
             assertThatThrownBy(() -> build.make("rappel-host-it:never")).isInstanceOfSatisfying(Failure.class, f -> {
                 assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED);
@@ -80,7 +80,7 @@ final class HostImageIT {
                     .isEmpty();
             assertThat(docker.lines("images", "-q", "rappel-host-it")).isEmpty();
         } finally {
-            LocalCommand.of("umount", folder.toString()).run();
+            LocalCommand.of("umount", directory.toString()).run();
         }
     }
 }

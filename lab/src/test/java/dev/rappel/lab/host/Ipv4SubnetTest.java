@@ -42,14 +42,14 @@ final class Ipv4SubnetTest {
     }
 
     @Test
-    void routes_are_read_as_the_kernel_writes_them(@TempDir Path folder) throws Exception {
-        Path table = folder.resolve("route");
+    void routes_are_read_as_the_kernel_writes_them(@TempDir Path directory) throws Exception {
+        Path table = directory.resolve("route");
         Files.writeString(table, """
             Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT
             eth0\t00000000\t010200C0\t0003\t0\t0\t0\t00000000\t0\t0\t0
             docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0
             """);
         assertThat(LabNetwork.routes(table)).hasToString("[172.17.0.0/16]");
-        assertThat(LabNetwork.routes(folder.resolve("none"))).isEmpty();
+        assertThat(LabNetwork.routes(directory.resolve("none"))).isEmpty();
     }
 }

@@ -36,7 +36,7 @@ final class LabHostsIT {
 
     @AfterEach
     void down() throws Exception {
-        LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT);
+        LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP);
         nothingIsLeft();
     }
 
@@ -76,9 +76,9 @@ final class LabHostsIT {
     }
 
     @Test
-    void files_arrive_whole_with_their_rights(@TempDir Path folder) throws Exception {
+    void files_arrive_whole_with_their_rights(@TempDir Path directory) throws Exception {
         LabHost host = up(HostSpec.standard("n1")).host("n1");
-        Path big = folder.resolve("big file");
+        Path big = directory.resolve("big file");
         Files.write(big, new byte[30_000_000], StandardOpenOption.CREATE);
 
         host.put(big, "/usr/local/lib/new folder/big", "0755", "ops:root");
@@ -125,7 +125,7 @@ final class LabHostsIT {
                     .satisfies(a ->
                             assertThat(Integer.parseInt(a.split("\\.", -1)[2])).isGreaterThan(127));
         } finally {
-            LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT);
+            LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP);
             docker.command("network", "rm", "rappel-host-it-taken").expect();
         }
     }
@@ -166,7 +166,7 @@ final class LabHostsIT {
 
         assertThatThrownBy(() -> up(HostSpec.standard("n1")))
                 .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.help()).contains("lab down --name hosts-it"));
-        LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT);
+        LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP);
         nothingIsLeft();
     }
 
@@ -175,8 +175,8 @@ final class LabHostsIT {
         LabHost host = up(HostSpec.standard("n1")).host("n1");
         HostFaults.inject(host, new HostFault.Pause());
 
-        assertThat(LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT)).isEqualTo(1);
-        assertThat(LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT)).isZero();
+        assertThat(LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP)).isEqualTo(1);
+        assertThat(LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP)).isZero();
     }
 
     private static LabHosts up(HostSpec... specs) throws Exception {

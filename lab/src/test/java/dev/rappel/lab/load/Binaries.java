@@ -17,8 +17,8 @@ final class Binaries {
     static Path etcd(String version) throws Failure, InterruptedException {
         ReleaseStore store = ReleaseStore.ofThisUser();
         return version.equals("3.4")
-                ? store.newest34(ReleaseArch.current(), ProgressListener.SILENT).etcd()
-                : store.get(EtcdVersion.parse(version), ReleaseArch.current(), ProgressListener.SILENT)
+                ? store.newest34(ReleaseArch.current(), ProgressListener.NO_OP).etcd()
+                : store.get(EtcdVersion.parse(version), ReleaseArch.current(), ProgressListener.NO_OP)
                         .etcd();
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class LoadClientIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"3.7.1", "3.5.33", "3.4"})
@@ -219,8 +219,8 @@ final class LoadClientIT {
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "EC"})
     void mutual_tls_works_with_keys_of_the_older_forms(String algorithm) throws Exception {
-        TestCertificates certificates = TestCertificates.make(folder, algorithm);
-        try (LocalEtcd etcd = LocalEtcd.start(Binaries.etcd("3.7.1"), folder, 1, Optional.of(certificates));
+        TestCertificates certificates = TestCertificates.make(directory, algorithm);
+        try (LocalEtcd etcd = LocalEtcd.start(Binaries.etcd("3.7.1"), directory, 1, Optional.of(certificates));
                 LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()).tls(certificates.client()))) {
             until(load, now -> now.writes() > 200);
             LoadReport report = load.stop();
@@ -231,7 +231,7 @@ final class LoadClientIT {
     }
 
     private LocalEtcd cluster(String version, int size) throws Exception {
-        return LocalEtcd.start(Binaries.etcd(version), folder, size, Optional.empty());
+        return LocalEtcd.start(Binaries.etcd(version), directory, size, Optional.empty());
     }
 
     private static List<KeyValue> keys(LocalEtcd etcd, String prefix) {

@@ -23,7 +23,7 @@ final class LocalEtcd implements AutoCloseable {
     private static final Duration START = Duration.ofSeconds(60);
 
     private final Path program;
-    private final Path folder;
+    private final Path directory;
     private final Optional<TestCertificates> tls;
     private final List<Member> members = new ArrayList<>();
 
@@ -53,16 +53,16 @@ final class LocalEtcd implements AutoCloseable {
         }
     }
 
-    private LocalEtcd(Path program, Path folder, Optional<TestCertificates> tls) {
+    private LocalEtcd(Path program, Path directory, Optional<TestCertificates> tls) {
         this.program = program;
-        this.folder = folder;
+        this.directory = directory;
         this.tls = tls;
     }
 
-    static LocalEtcd start(Path program, Path folder, int size, Optional<TestCertificates> tls)
+    static LocalEtcd start(Path program, Path directory, int size, Optional<TestCertificates> tls)
             throws IOException, InterruptedException {
         LibraryLogSilencer.silence();
-        LocalEtcd cluster = new LocalEtcd(program, folder, tls);
+        LocalEtcd cluster = new LocalEtcd(program, directory, tls);
         List<Integer> ports = freePorts(size * 2);
         String scheme = tls.isPresent() ? "https" : "http";
         List<String> peers = new ArrayList<>();
@@ -90,13 +90,13 @@ final class LocalEtcd implements AutoCloseable {
         List<String> words = new ArrayList<>(List.of(
                 program.toString(),
                 "--name=" + name,
-                "--data-dir=" + folder.resolve(name + ".etcd"),
+                "--data-dir=" + directory.resolve(name + ".etcd"),
                 "--listen-client-urls=" + endpoint,
                 "--advertise-client-urls=" + endpoint,
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=" + peers,
-                "--initial-cluster-token=" + folder.getFileName(),
+                "--initial-cluster-token=" + directory.getFileName(),
                 "--logger=zap",
                 "--log-level=warn"));
         tls.ifPresent(certificates -> words.addAll(List.of(
@@ -104,7 +104,7 @@ final class LocalEtcd implements AutoCloseable {
                 "--trusted-ca-file=" + certificates.ca(),
                 "--cert-file=" + certificates.serverCertificate(),
                 "--key-file=" + certificates.serverKey())));
-        Path log = folder.resolve(name + ".log");
+        Path log = directory.resolve(name + ".log");
         return new ProcessBuilder(words)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
@@ -165,7 +165,7 @@ final class LocalEtcd implements AutoCloseable {
         return members.stream()
                 .map(member -> {
                     try {
-                        return Files.readString(folder.resolve(member.name + ".log"));
+                        return Files.readString(directory.resolve(member.name + ".log"));
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }

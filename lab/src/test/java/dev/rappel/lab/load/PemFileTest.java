@@ -21,12 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class PemFileTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({"RSA, BEGIN RSA PRIVATE KEY", "EC, BEGIN EC PRIVATE KEY"})
     void the_old_form_of_a_key_is_the_same_key_as_its_pkcs8_form(String algorithm, String marker) throws Exception {
-        TestCertificates made = TestCertificates.make(folder, algorithm);
+        TestCertificates made = TestCertificates.make(directory, algorithm);
         assertThat(made.clientKey()).content().contains(marker);
         assertThat(made.clientKeyPkcs8()).content().contains("BEGIN PRIVATE KEY");
 
@@ -49,7 +49,7 @@ final class PemFileTest {
 
     @Test
     void an_encrypted_key_is_named_as_such() throws Exception {
-        Path file = folder.resolve("locked.key");
+        Path file = directory.resolve("locked.key");
         KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
         keys.initialize(2048);
         try (var pem = new JcaPEMWriter(Files.newBufferedWriter(file))) {
@@ -76,7 +76,7 @@ final class PemFileTest {
                 "'' | it contains no private key | it contains no certificate",
             })
     void what_is_no_pem_file_is_said_to_be_none(String text, String noKey, String noCertificate) throws Exception {
-        Path file = Files.writeString(folder.resolve("file"), text);
+        Path file = Files.writeString(directory.resolve("file"), text);
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> new PemFile(file).privateKey())
                 .satisfies(failure -> assertThat(failure.why()).isEqualTo(noKey));
@@ -89,7 +89,7 @@ final class PemFileTest {
     void a_damaged_key_never_shows_what_is_in_it() throws Exception {
         String secret = "MIIBOgIBAAJBAKj34GkxFhD90vcNLYLInFEX6Ppy1tPf9Cnzj4p4WGeKLs1Pt8Qu";
         Path file = Files.writeString(
-                folder.resolve("bad.key"),
+                directory.resolve("bad.key"),
                 "-----BEGIN RSA PRIVATE KEY-----\n" + secret + "\n-----END RSA PRIVATE KEY-----\n");
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> new PemFile(file).privateKey())
@@ -101,7 +101,7 @@ final class PemFileTest {
     @Test
     void a_missing_file_is_said_to_be_missing() {
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> new PemFile(folder.resolve("none")).certificates())
+                .isThrownBy(() -> new PemFile(directory.resolve("none")).certificates())
                 .satisfies(failure -> assertThat(failure.why()).isEqualTo("no such file"));
     }
 }

@@ -36,18 +36,18 @@ record TestCertificates(
     /**
      * @param algorithm RSA gives keys as PKCS#1, EC as SEC1
      */
-    static TestCertificates make(Path folder, String algorithm)
+    static TestCertificates make(Path directory, String algorithm)
             throws GeneralSecurityException, IOException, OperatorCreationException {
         KeyPairGenerator keys = KeyPairGenerator.getInstance(algorithm);
         keys.initialize(algorithm.equals("RSA") ? 2048 : 256);
         KeyPair authority = keys.generateKeyPair();
         var made = new TestCertificates(
-                folder.resolve("ca.crt"),
-                folder.resolve("server.crt"),
-                folder.resolve("server.key"),
-                folder.resolve("client.crt"),
-                folder.resolve("client.key"),
-                folder.resolve("client-pkcs8.key"));
+                directory.resolve("ca.crt"),
+                directory.resolve("server.crt"),
+                directory.resolve("server.key"),
+                directory.resolve("client.crt"),
+                directory.resolve("client.key"),
+                directory.resolve("client-pkcs8.key"));
         certificate(made.ca, "ca", authority, "ca", authority);
         KeyPair server = keys.generateKeyPair();
         certificate(made.serverCertificate, "server", server, "ca", authority);

@@ -35,19 +35,19 @@ final class LocalCommandTest {
     }
 
     @Test
-    void passes_input_environment_and_folder(@TempDir Path folder) throws Exception {
+    void passes_input_environment_and_folder(@TempDir Path directory) throws Exception {
         var result = LocalCommand.of("sh", "-c", "cat; echo $WORD; pwd")
                 .input("line\n")
                 .with("WORD", "hello")
-                .in(folder.toRealPath())
+                .in(directory.toRealPath())
                 .expect();
 
-        assertThat(result.out()).isEqualTo("line\nhello\n" + folder.toRealPath() + "\n");
+        assertThat(result.out()).isEqualTo("line\nhello\n" + directory.toRealPath() + "\n");
     }
 
     @Test
-    void passes_a_file_as_input(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("in"), "from a file\n");
+    void passes_a_file_as_input(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("in"), "from a file\n");
 
         assertThat(LocalCommand.of("cat").input(file).expect().out()).isEqualTo("from a file\n");
     }

@@ -17,13 +17,13 @@ final class ArchiveWriterTest {
     @Test
     void the_same_programs_give_the_same_bytes_at_any_time() throws Exception {
         Path etcd = Files.writeString(temp.resolve("etcd"), "#!/bin/sh\n");
-        Map<String, Path> programs = Map.of("etcd", etcd, "etcdctl", etcd, "etcdutl", etcd);
+        Map<String, Path> binaries = Map.of("etcd", etcd, "etcdctl", etcd, "etcdutl", etcd);
         Path first = temp.resolve("1.tar.gz");
         Path second = temp.resolve("2.tar.gz");
 
-        ArchiveWriter.write(ID, programs, "not etcd's own", first);
+        ArchiveWriter.write(ID, binaries, "not etcd's own", first);
         Files.setLastModifiedTime(etcd, FileTime.fromMillis(1_000_000));
-        ArchiveWriter.write(ID, programs, "not etcd's own", second);
+        ArchiveWriter.write(ID, binaries, "not etcd's own", second);
 
         assertThat(first).hasSameBinaryContentAs(second);
     }

@@ -212,6 +212,6 @@ final class HttpDownloadTest {
 
         assertThat(ended[0]).isSameAs(getting);
         assertThat(store.files()).isEmpty();
-        assertThat(store.folder.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
+        assertThat(store.directory.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
     }
 }

@@ -132,8 +132,8 @@ final class NamedSourceTest {
         }
     }
 
-    private static void put(Path folder, byte[] archive) throws IOException {
-        Files.write(folder.resolve(ID.archiveName()), archive);
-        Files.writeString(folder.resolve("SHA256SUMS"), TestArchive.digests(ID, archive));
+    private static void put(Path directory, byte[] archive) throws IOException {
+        Files.write(directory.resolve(ID.archiveName()), archive);
+        Files.writeString(directory.resolve("SHA256SUMS"), TestArchive.digests(ID, archive));
     }
 }

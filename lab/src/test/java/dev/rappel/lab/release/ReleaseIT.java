@@ -25,7 +25,7 @@ final class ReleaseIT {
     @Test
     void this_users_store_has_an_etcd_that_runs() throws Exception {
         Release release =
-                ReleaseStore.ofThisUser().get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), ProgressListener.SILENT);
+                ReleaseStore.ofThisUser().get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), ProgressListener.NO_OP);
 
         assertThat(versionOf(release.etcd())).contains("etcd Version: 3.7.1");
         assertThat(LocalCommand.of(release.etcdctl().toString(), "version")
@@ -41,7 +41,7 @@ final class ReleaseIT {
     @Test
     void debians_etcd_runs_without_being_installed() throws Exception {
         Optional<Release> release =
-                withoutDownloads().obtain(DebianReleaseSource.VERSION, ReleaseArch.current(), ProgressListener.SILENT);
+                withoutDownloads().obtain(DebianReleaseSource.VERSION, ReleaseArch.current(), ProgressListener.NO_OP);
         assumeTrue(release.isPresent(), "apt has no etcd-server 3.4.23 here (Debian 12 has)");
 
         assertThat(release.get().origin().toString()).startsWith("repacked from Debian's");
@@ -58,7 +58,7 @@ final class ReleaseIT {
     @MethodSource("pinned")
     @Tag("slow")
     void a_build_from_go_modules_runs_and_has_the_same_bytes_each_time(EtcdVersion version) throws Exception {
-        Release built = withoutDownloads().get(version, ReleaseArch.current(), ProgressListener.SILENT);
+        Release built = withoutDownloads().get(version, ReleaseArch.current(), ProgressListener.NO_OP);
 
         assertThat(built.origin().kind()).isEqualTo(ArchiveOrigin.Kind.BUILT);
         assertThat(versionOf(built.etcd())).contains("etcd Version: " + version);

@@ -41,14 +41,14 @@ final class ReleaseStoreTest {
         assertThat(failure.what()).isEqualTo("etcd 3.4.45 for linux-amd64 is not available");
         assertThat(failure.evidence())
                 .containsExactly(
-                        "the store " + store.folder + ": not found",
+                        "the store " + store.directory + ": not found",
                         "etcd's official downloads (127.0.0.1:1): 127.0.0.1:1 refused the connection",
                         "a build from etcd's Go modules: only 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18,"
                                 + " 3.7.1, 3.7.4, 3.7.5 are pinned",
                         "Debian's packages: only 3.4.23 is available");
         assertThat(failure.help())
                 .isEqualTo("put etcd-v3.4.45-linux-amd64.tar.gz and its SHA256SUMS into "
-                        + store.folder
+                        + store.directory
                         + "/v3.4.45, or set RAPPEL_RELEASES to a directory or mirror that has both; versions"
                         + " that need no archive: 3.4.23, 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18, 3.7.1,"
                         + " 3.7.4, 3.7.5");
@@ -60,7 +60,7 @@ final class ReleaseStoreTest {
 
         Release release = store.store().find(ID.version(), ID.arch()).orElseThrow();
 
-        assertThat(release.origin()).hasToString("put into " + store.folder.resolve("v3.7.9"));
+        assertThat(release.origin()).hasToString("put into " + store.directory.resolve("v3.7.9"));
         assertThat(store.store().list()).singleElement().satisfies(a -> {
             assertThat(a.version()).isEqualTo(ID.version());
             assertThat(a.origin()).isEqualTo(release.origin());
@@ -72,18 +72,18 @@ final class ReleaseStoreTest {
     void finding_makes_nothing() throws Exception {
         assertThat(store.store().find(ID.version(), ID.arch())).isEmpty();
         assertThat(store.store().list()).isEmpty();
-        assertThat(store.folder).doesNotExist();
+        assertThat(store.directory).doesNotExist();
     }
 
     @Test
     void a_list_names_what_can_be_found_and_nothing_else() throws Exception {
         put("v3.7.9", TestArchive.sound().bytes());
         put("v3.7.8", TestArchive.sound().bytes());
-        Files.writeString(store.folder.resolve("etcd-v3.07.1-linux-amd64.tar.gz"), "");
-        Files.writeString(store.folder.resolve("etcd-v3.7.1-linux-mips.tar.gz"), "");
+        Files.writeString(store.directory.resolve("etcd-v3.07.1-linux-amd64.tar.gz"), "");
+        Files.writeString(store.directory.resolve("etcd-v3.7.1-linux-mips.tar.gz"), "");
 
         assertThat(store.store().list())
-                .extracting(a -> store.folder.relativize(a.archive()).toString())
+                .extracting(a -> store.directory.relativize(a.archive()).toString())
                 .containsExactly("v3.7.9/" + ID.archiveName());
     }
 
@@ -106,7 +106,7 @@ final class ReleaseStoreTest {
         Files.writeString(release.etcd(), "#!/bin/sh\necho changed\n");
 
         assertThat(version(store.get())).isEqualTo("etcd Version: 3.7.9");
-        assertThat(store.folder.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
+        assertThat(store.directory.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
     }
 
     @Test
@@ -144,7 +144,7 @@ final class ReleaseStoreTest {
         ReleaseId last = new ReleaseId(ReleaseStore.LAST_34, ReleaseArch.AMD64);
         byte[] archive = TestArchive.sound(last).bytes();
         try (TestServer server = new TestServer().release(last, archive)) {
-            Release release = store.etcd(server.base()).store().newest34(ReleaseArch.AMD64, ProgressListener.SILENT);
+            Release release = store.etcd(server.base()).store().newest34(ReleaseArch.AMD64, ProgressListener.NO_OP);
 
             assertThat(release.version()).isEqualTo(ReleaseStore.LAST_34);
         }
@@ -180,7 +180,7 @@ final class ReleaseStoreTest {
             // Killed, it holds nothing any more, and what it left is removed.
             other.destroyForcibly().waitFor();
             store.waits(StoreFixture.PATIENT).get();
-            assertThat(store.folder.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
+            assertThat(store.directory.resolve(".work").toFile().list()).containsExactly(ID.topDirectory() + ".lock");
         } finally {
             other.destroyForcibly();
         }
@@ -192,7 +192,7 @@ final class ReleaseStoreTest {
                         "-cp",
                         System.getProperty("java.class.path"),
                         LockHolder.class.getName(),
-                        store.folder.resolve(".work").toString())
+                        store.directory.resolve(".work").toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         assertThat(other.inputReader().readLine()).isEqualTo("locked");
@@ -206,8 +206,8 @@ final class ReleaseStoreTest {
         public static void main(String[] args) throws Exception {
             Path work = Path.of(args[0]);
             Path lock = work.resolve(ID.topDirectory() + ".lock");
-            ProgressListener.Step silent = ProgressListener.SILENT.start("");
-            try (ReleaseLock _ = ReleaseLock.take(lock, ID, Duration.ofMinutes(1), silent)) {
+            ProgressListener.Step unresponsive = ProgressListener.NO_OP.start("");
+            try (ReleaseLock _ = ReleaseLock.take(lock, ID, Duration.ofMinutes(1), unresponsive)) {
                 Files.writeString(WorkDirectory.make(work, ID).fresh().resolve("half-made"), "x");
                 System.out.println("locked");
                 System.in.read();
@@ -217,8 +217,8 @@ final class ReleaseStoreTest {
 
     @Test
     void a_full_disk_is_one_clear_failure_and_leaves_nothing() throws Exception {
-        Files.createDirectories(store.folder);
-        LocalCommand mount = LocalCommand.of("mount", "-t", "tmpfs", "-o", "size=256k", "none", store.folder + "");
+        Files.createDirectories(store.directory);
+        LocalCommand mount = LocalCommand.of("mount", "-t", "tmpfs", "-o", "size=256k", "none", store.directory + "");
         assumeTrue(mount.run().ok(), "only root may mount a small file system");
         String top = ID.topDirectory();
         try (TestServer server = new TestServer()
@@ -227,7 +227,7 @@ final class ReleaseStoreTest {
             Failure downloading = store.refused();
             assertThat(downloading.kind()).isEqualTo(Failure.Kind.FAILED);
             assertThat(downloading.what()).contains("downloading").endsWith("failed");
-            assertThat(downloading.why()).contains("no space left on the file system of " + store.folder);
+            assertThat(downloading.why()).contains("no space left on the file system of " + store.directory);
             assertThat(downloading.help()).contains("RAPPEL_CACHE");
 
             server.release(
@@ -241,7 +241,7 @@ final class ReleaseStoreTest {
 
             assertThat(store.files()).isEmpty();
         } finally {
-            LocalCommand.of("umount", store.folder.toString()).expect();
+            LocalCommand.of("umount", store.directory.toString()).expect();
         }
     }
 
@@ -252,7 +252,7 @@ final class ReleaseStoreTest {
                 new ReleaseStore(file.resolve("store"), Map.of(), StoreFixture.NOWHERE, StoreFixture.PATIENT);
 
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> below.get(ID.version(), ID.arch(), ProgressListener.SILENT))
+                .isThrownBy(() -> below.get(ID.version(), ID.arch(), ProgressListener.NO_OP))
                 .withMessageContaining("locking")
                 .withMessageContaining(file.toString());
     }
@@ -273,8 +273,8 @@ final class ReleaseStoreTest {
         return LocalCommand.of(release.etcd().toString()).expect().out().strip();
     }
 
-    private Path put(String folder, byte[] archive) throws IOException {
-        Path home = Files.createDirectories(store.folder.resolve(folder));
+    private Path put(String directory, byte[] archive) throws IOException {
+        Path home = Files.createDirectories(store.directory.resolve(directory));
         Files.writeString(home.resolve("SHA256SUMS"), TestArchive.digests(ID, archive));
         return Files.write(home.resolve(ID.archiveName()), archive);
     }

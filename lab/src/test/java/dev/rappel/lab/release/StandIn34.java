@@ -28,24 +28,24 @@ public final class StandIn34 {
     private StandIn34() {}
 
     /**
-     * @param folder for the stand-in, where one is made
+     * @param directory for the stand-in, where one is made
      */
-    public static Release release(Path folder, ProgressListener progress) throws Exception {
+    public static Release release(Path directory, ProgressListener progress) throws Exception {
         ReleaseStore store = ReleaseStore.ofThisUser();
         Release newest = store.newest34(ReleaseArch.current(), progress);
-        return newest.version().equals(ReleaseStore.LAST_34) ? newest : made(newest, folder);
+        return newest.version().equals(ReleaseStore.LAST_34) ? newest : made(newest, directory);
     }
 
-    private static Release made(Release debian, Path folder) throws Exception {
+    private static Release made(Release debian, Path directory) throws Exception {
         ReleaseId id = new ReleaseId(ReleaseStore.LAST_34, debian.arch());
-        Path place = Files.createDirectories(folder.resolve("releases").resolve(id.versionDirectory()));
+        Path place = Files.createDirectories(directory.resolve("releases").resolve(id.versionDirectory()));
         Path etcd = Files.write(place.resolve("etcd"), renamed(Files.readAllBytes(debian.etcd())));
         Path archive = place.resolve(id.archiveName());
-        Map<String, Path> programs = Map.of("etcd", etcd, "etcdctl", debian.etcdctl());
-        ArchiveWriter.write(id, programs, "A stand-in for tests.\n", archive);
+        Map<String, Path> binaries = Map.of("etcd", etcd, "etcdctl", debian.etcdctl());
+        ArchiveWriter.write(id, binaries, "A stand-in for tests.\n", archive);
         Files.writeString(place.resolve(ReleaseId.SUMS), Sha256.of(archive) + "  " + id.archiveName() + "\n");
         ReleaseStore store = new ReleaseStore(
-                folder.resolve("releases"), Map.of(), StoreFixture.NOWHERE, ReleaseTimeouts.defaults());
+                directory.resolve("releases"), Map.of(), StoreFixture.NOWHERE, ReleaseTimeouts.defaults());
         return store.find(id.version(), id.arch()).orElseThrow();
     }
 

@@ -23,14 +23,14 @@ final class StoreFixture {
     /** Long enough that only what is meant to be late is late. */
     static final ReleaseTimeouts PATIENT = deadlines(Duration.ofMinutes(1));
 
-    final Path folder;
+    final Path directory;
     final List<String> told = new CopyOnWriteArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
     private URI etcd = NOWHERE;
     private ReleaseTimeouts deadlines = PATIENT;
 
     StoreFixture(Path temp) {
-        this.folder = temp.resolve("store");
+        this.directory = temp.resolve("store");
     }
 
     static ReleaseTimeouts deadlines(Duration each) {
@@ -53,7 +53,7 @@ final class StoreFixture {
     }
 
     ReleaseStore store() {
-        return new ReleaseStore(folder, environment, etcd, deadlines);
+        return new ReleaseStore(directory, environment, etcd, deadlines);
     }
 
     Release get() throws Failure, InterruptedException {
@@ -96,12 +96,12 @@ final class StoreFixture {
 
     /** All files of the store but the locks', by their paths in it. */
     List<String> files() throws IOException {
-        if (!Files.exists(folder)) {
+        if (!Files.exists(directory)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.walk(folder)) {
+        try (Stream<Path> all = Files.walk(directory)) {
             return all.filter(Files::isRegularFile)
-                    .map(f -> folder.relativize(f).toString())
+                    .map(f -> directory.relativize(f).toString())
                     .filter(f -> !f.endsWith(".lock"))
                     .sorted()
                     .toList();

@@ -29,7 +29,7 @@ final class TestArchive {
 
     /** A small archive in etcd's layout. */
     static TestArchive sound(ReleaseId id) {
-        TestArchive archive = new TestArchive().folder(id.topDirectory() + "/");
+        TestArchive archive = new TestArchive().directory(id.topDirectory() + "/");
         for (String program : List.of("etcd", "etcdctl", "etcdutl")) {
             archive.program(id.topDirectory() + "/" + program, id.version());
         }
@@ -40,7 +40,7 @@ final class TestArchive {
         return sound(ID);
     }
 
-    TestArchive folder(String name) {
+    TestArchive directory(String name) {
         return add(new TarArchiveEntry(name, true), new byte[0]);
     }
 
@@ -104,8 +104,8 @@ final class TestArchive {
         return Arrays.copyOf(whole, whole.length * 2 / 3);
     }
 
-    Path writeTo(Path folder) throws IOException {
-        return Files.write(folder.resolve(ID.archiveName()), bytes());
+    Path writeTo(Path directory) throws IOException {
+        return Files.write(directory.resolve(ID.archiveName()), bytes());
     }
 
     static String sha256(byte[] bytes) {

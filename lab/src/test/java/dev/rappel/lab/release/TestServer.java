@@ -103,9 +103,9 @@ final class TestServer implements AutoCloseable {
 
     /** A release in the layout of etcd's downloads. */
     TestServer release(ReleaseId id, byte[] archive) {
-        String folder = "/" + id.versionDirectory() + "/";
-        page(folder + ReleaseId.SUMS, TestArchive.digests(id, archive));
-        return page(folder + id.archiveName(), archive);
+        String directory = "/" + id.versionDirectory() + "/";
+        page(directory + ReleaseId.SUMS, TestArchive.digests(id, archive));
+        return page(directory + id.archiveName(), archive);
     }
 
     TestServer on(String path, HttpHandler handler) {

@@ -41,8 +41,8 @@ public final class ScriptFactory {
     }
 
     /** Loads a script from a resource in the package of the given class. */
-    public static String text(Class<?> beside, String file) {
-        try (InputStream in = beside.getResourceAsStream(file)) {
+    public static String text(Class<?> owner, String file) {
+        try (InputStream in = owner.getResourceAsStream(file)) {
             return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -70,21 +70,21 @@ final class RandomFaultsIT {
     @TestFactory
     Stream<DynamicTest> no_fault_loses_data_and_the_suggested_commands_recover() {
         long seed = Long.getLong("seed", new Random().nextInt(1_000_000));
-        int turns = Integer.getInteger("turns", 4);
+        int iterations = Integer.getInteger("turns", 4);
         Random random = new Random(seed);
         List<RandomFault> faults = new ArrayList<>();
-        while (faults.size() < turns) {
+        while (faults.size() < iterations) {
             List<RandomFault> round = selectedFaults();
             Collections.shuffle(round, random);
             faults.addAll(round);
         }
-        return IntStream.range(0, turns)
-                .mapToObj(turn -> DynamicTest.dynamicTest(
-                        "seed %d, turn %d: %s".formatted(seed, turn, faults.get(turn)),
-                        () -> play(turn, faults.get(turn), new Random(seed + turn))));
+        return IntStream.range(0, iterations)
+                .mapToObj(iteration -> DynamicTest.dynamicTest(
+                        "seed %d, turn %d: %s".formatted(seed, iteration, faults.get(iteration)),
+                        () -> play(iteration, faults.get(iteration), new Random(seed + iteration))));
     }
 
-    private static void play(int turn, RandomFault fault, Random random) throws Exception {
+    private static void play(int iteration, RandomFault fault, Random random) throws Exception {
         for (String host : roll.roll().hosts()) {
             HostFaults.undoAll(roll.roll().host(host));
             roll.roll().host(host).exec("nft delete table inet fault_silence");
@@ -93,8 +93,8 @@ final class RandomFaultsIT {
             // The previous iteration failed.
             roll = newCluster();
         }
-        Path folder = Files.createDirectories(roll.roll().directory().resolve("turn-" + turn));
-        new RandomTurn(roll, fault, random, folder).play();
+        Path directory = Files.createDirectories(roll.roll().directory().resolve("turn-" + iteration));
+        new RandomTurn(roll, fault, random, directory).play();
     }
 
     private static List<RandomFault> selectedFaults() {

@@ -36,15 +36,15 @@ final class RandomTurn {
     private final List<JsonNode> events = new ArrayList<>();
 
     /**
-     * @param folder a dedicated directory for the runs' state and logs
+     * @param directory a dedicated directory for the runs' state and logs
      */
-    RandomTurn(FaultedRoll commands, RandomFault fault, Random random, Path folder) throws Exception {
+    RandomTurn(FaultedRoll commands, RandomFault fault, Random random, Path directory) throws Exception {
         this.commands = commands;
         this.roll = commands.roll();
         this.fault = fault;
         this.random = random;
-        this.state = Files.createDirectories(folder.resolve("state"));
-        this.errors = folder.resolve("errors.txt");
+        this.state = Files.createDirectories(directory.resolve("state"));
+        this.errors = directory.resolve("errors.txt");
     }
 
     /**

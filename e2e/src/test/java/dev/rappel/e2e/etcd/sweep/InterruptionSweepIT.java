@@ -93,7 +93,7 @@ final class InterruptionSweepIT {
     private static boolean isAvailable(SweepScenario scenario) throws Exception {
         return !scenario.has(SweepScenario.Trait.NEEDS_LAST_34)
                 || ReleaseStore.ofThisUser()
-                        .obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.SILENT)
+                        .obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP)
                         .isPresent();
     }
 

@@ -91,8 +91,8 @@ final class Sweep {
                             selection.points().matcher(point.toString()).find())
                     .forEach(unused::add);
             boolean progress = moves.stream().anyMatch(SweepMove.AFTER_KILL::contains);
-            for (long turn = selection.seed(); progress && !unused.isEmpty(); turn++) {
-                progress = play(continuations(turn), new SweepMoment.NextPoint(unused))
+            for (long iteration = selection.seed(); progress && !unused.isEmpty(); iteration++) {
+                progress = play(continuations(iteration), new SweepMoment.NextPoint(unused))
                                 .interruptions()
                         > 0;
             }
@@ -119,17 +119,17 @@ final class Sweep {
          * The continuations of one trial, in turn. A rollback ends a trial, so it can only come
          * last.
          */
-        private List<SweepMove> continuations(long turn) {
+        private List<SweepMove> continuations(long iteration) {
             List<SweepMove> forward = selected(SweepMove.RESUME, SweepMove.RUN_AGAIN);
             if (selection.killsPerTrial() == 1 || forward.isEmpty()) {
                 List<SweepMove> all =
                         moves.stream().filter(SweepMove.AFTER_KILL::contains).toList();
-                return List.of(all.get(Math.floorMod(turn, all.size())));
+                return List.of(all.get(Math.floorMod(iteration, all.size())));
             }
             List<SweepMove> rollback = selected(SweepMove.ROLLBACK);
             return Stream.concat(
                             IntStream.range(0, selection.killsPerTrial() - rollback.size())
-                                    .mapToObj(i -> forward.get(Math.floorMod(turn + i, forward.size()))),
+                                    .mapToObj(i -> forward.get(Math.floorMod(iteration + i, forward.size()))),
                             rollback.stream())
                     .toList();
         }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Runs Rappel with {@code --json} in one trial, and reads the next commands that it offers. */
 final class SweepOperator {
-    private final Path folder;
+    private final Path directory;
 
     /** A command that has ended. */
     record Outcome(List<String> arguments, int exit, List<JsonNode> events) {
@@ -63,8 +63,8 @@ final class SweepOperator {
         }
     }
 
-    SweepOperator(Path folder) {
-        this.folder = folder;
+    SweepOperator(Path directory) {
+        this.directory = directory;
     }
 
     /** Starts a command, and approves its plan if it has one to approve. */
@@ -73,7 +73,7 @@ final class SweepOperator {
         if (Set.of("run", "resume").contains(arguments.getFirst())) {
             all.add("--yes");
         }
-        return FaultedRun.start(folder, folder.resolve("sweep-state"), folder.resolve("errors.txt"), all);
+        return FaultedRun.start(directory, directory.resolve("sweep-state"), directory.resolve("errors.txt"), all);
     }
 
     Outcome finish(List<String> arguments, FaultedRun run) throws InterruptedException {

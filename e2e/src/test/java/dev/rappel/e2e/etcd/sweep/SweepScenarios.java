@@ -197,10 +197,10 @@ final class SweepScenarios {
         TestRoll roll = withTls(site);
         Path files = roll.directory().resolve("certificates");
         CertificateAuthority ca = newCa(roll, files);
-        String folder = "etcd_certificates=" + files;
-        run(roll, "etcd-renew-certificates", folder); // trusts both CAs
-        run(roll, "etcd-renew-certificates", folder); // installs the certificates
-        return Stage.of(roll, () -> assertCertificates(roll, files), folder, "etcd_drop_old_authority=true")
+        String directory = "etcd_certificates=" + files;
+        run(roll, "etcd-renew-certificates", directory); // trusts both CAs
+        run(roll, "etcd-renew-certificates", directory); // installs the certificates
+        return Stage.of(roll, () -> assertCertificates(roll, files), directory, "etcd_drop_old_authority=true")
                 .withLoad(roll.load("sweep/").tls(ClientPemFiles.mutual(ca.ca(), ca.client(), ca.clientKey())));
     }
 

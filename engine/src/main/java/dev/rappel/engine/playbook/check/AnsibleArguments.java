@@ -228,7 +228,7 @@ public final class AnsibleArguments {
      * Whether a task-level entry holds module arguments. This is true for {@code args}, and for {@code environment}
      * if the module has an argument of that name.
      */
-    public static boolean isBeside(YamlNode.Entry entry, Optional<ModuleSpec<?>> module) {
+    public static boolean isSiblingArgument(YamlNode.Entry entry, Optional<ModuleSpec<?>> module) {
         return module.filter(spec -> switch (entry.key().text()) {
                     case "args" -> entry.value() instanceof YamlNode.Mapping;
                     case "environment" -> spec.argument("environment").isPresent();
@@ -238,9 +238,9 @@ public final class AnsibleArguments {
     }
 
     /** Merges task-level arguments with those written under the module name. The latter take precedence. */
-    public static YamlNode.Mapping with(YamlNode.Mapping own, List<YamlNode.Entry> beside) {
+    public static YamlNode.Mapping with(YamlNode.Mapping own, List<YamlNode.Entry> siblings) {
         List<YamlNode.Entry> all = new ArrayList<>(own.entries());
-        for (YamlNode.Entry entry : beside) {
+        for (YamlNode.Entry entry : siblings) {
             List<YamlNode.Entry> more =
                     entry.key().text().equals("args") && entry.value() instanceof YamlNode.Mapping args
                             ? args.entries()

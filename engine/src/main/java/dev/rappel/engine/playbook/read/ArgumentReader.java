@@ -58,13 +58,13 @@ final class ArgumentReader {
     /**
      * Returns the task's arguments. The result is incomplete if an error was reported.
      *
-     * @param beside entries outside the module's own mapping that also hold arguments, such as {@code args}
+     * @param siblings entries outside the module's own mapping that also hold arguments, such as {@code args}
      */
-    SequencedMap<String, TemplatedValue> read(YamlNode.Entry task, List<YamlNode.Entry> beside) {
+    SequencedMap<String, TemplatedValue> read(YamlNode.Entry task, List<YamlNode.Entry> siblings) {
         int before = problems.size();
         YamlNode given = task.value();
         Optional<YamlNode.Mapping> mapping = asMapping(task.key(), given)
-                .map(m -> AnsibleArguments.with(m, beside))
+                .map(m -> AnsibleArguments.with(m, siblings))
                 .map(m -> AnsibleArguments.translated(module.name(), m));
         SequencedMap<String, TemplatedValue> read = new LinkedHashMap<>();
         if (mapping.isEmpty()) {

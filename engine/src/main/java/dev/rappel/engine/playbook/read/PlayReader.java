@@ -94,7 +94,7 @@ final class PlayReader {
         YamlNode.Mapping node = written.node();
         words(node);
         PlayDraft draft = withFacts(written);
-        Optional<Inventory> inventory = request.inventory().map(i -> beside(i, draft.directory()));
+        Optional<Inventory> inventory = request.inventory().map(i -> withPlaybookVars(i, draft.directory()));
         List<YamlNode.Scalar> secretNames = node.entry("secrets")
                 .map(e -> withoutVariables.names(e.value()))
                 .orElse(List.of());
@@ -230,8 +230,8 @@ final class PlayReader {
         task.module().arguments().stream().flatMap(a -> a.variable().stream()).forEach(known.variables()::add);
     }
 
-    private Inventory beside(Inventory inventory, Path folder) {
-        return inventories.computeIfAbsent(folder, f -> inventory.besidePlaybook(f, problems));
+    private Inventory withPlaybookVars(Inventory inventory, Path directory) {
+        return inventories.computeIfAbsent(directory, f -> inventory.withPlaybookVars(f, problems));
     }
 
     private void words(YamlNode.Mapping play) {
@@ -251,9 +251,9 @@ final class PlayReader {
 
     private PlayVariablesReader variables(PlayDraft draft, Set<String> secrets) {
         PlayVariablesReader reader = new PlayVariablesReader(secrets, problems);
-        String folder = draft.directory().toAbsolutePath().normalize().toString();
+        String directory = draft.directory().toAbsolutePath().normalize().toString();
         InventoryVariable dir =
-                new InventoryVariable("playbook_dir", new Value.Text(folder), DiagnosticPhrases.begin(draft.node()));
+                new InventoryVariable("playbook_dir", new Value.Text(directory), DiagnosticPhrases.begin(draft.node()));
         reader.layers()
                 .add(VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.BUILT_IN, ""), List.of(dir)));
         draft.node().entry("defaults").ifPresent(e -> reader.defaults(e.value()));

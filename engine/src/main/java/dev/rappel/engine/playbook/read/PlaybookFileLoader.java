@@ -95,15 +95,15 @@ final class PlaybookFileLoader {
      */
     private static Optional<String> ansibleSearchPathHint(String path, Path from) {
         return Stream.of("templates", "files")
-                .map(folder -> Path.of(folder, path))
+                .map(directory -> Path.of(directory, path))
                 .filter(there -> !Path.of(path).isAbsolute() && Files.exists(from.resolve(there)))
                 .findFirst()
                 .map(there -> "the file exists in a subdirectory: write `" + there + "`");
     }
 
     private static List<String> siblings(Path file) {
-        Path folder = directory(file);
-        try (var entries = Files.list(folder)) {
+        Path directory = directory(file);
+        try (var entries = Files.list(directory)) {
             return entries.limit(10_000)
                     .map(p -> String.valueOf(p.getFileName()))
                     .sorted()

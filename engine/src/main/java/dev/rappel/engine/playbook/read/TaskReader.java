@@ -131,10 +131,10 @@ final class TaskReader {
     /**
      * The entries of a task other than task keywords.
      *
-     * @param beside entries that hold module arguments
+     * @param siblings entries that hold module arguments
      * @param unknown entries that may be unknown modules
      */
-    private record Given(List<Named> modules, List<YamlNode.Entry> beside, List<YamlNode.Entry> unknown) {
+    private record Given(List<Named> modules, List<YamlNode.Entry> siblings, List<YamlNode.Entry> unknown) {
         Optional<Named> module() {
             return modules.size() == 1 ? Optional.of(modules.getFirst()) : Optional.empty();
         }
@@ -180,7 +180,7 @@ final class TaskReader {
         SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>();
         for (Named module : given.modules()) {
             arguments.putAll(new ArgumentReader(module.spec(), inner, draft.directory(), problems)
-                    .read(module.entry(), given.beside()));
+                    .read(module.entry(), given.siblings()));
         }
         arguments.values().forEach(i -> nameUses.use(i, from));
         given.unknown().forEach(e -> inputs.any(e.value()).ifPresent(i -> nameUses.use(i, from)));
@@ -278,7 +278,7 @@ final class TaskReader {
 
     private Given given(YamlNode.Mapping task) {
         List<Named> found = new ArrayList<>();
-        List<YamlNode.Entry> beside = new ArrayList<>();
+        List<YamlNode.Entry> siblings = new ArrayList<>();
         List<YamlNode.Entry> unknown = new ArrayList<>();
         Optional<ModuleSpec<?>> first = task.entries().stream()
                 .flatMap(entry -> modules.find(entry.key().text()).stream())
@@ -294,8 +294,8 @@ final class TaskReader {
                 found.add(new Named(module.get(), entry));
                 continue;
             }
-            if (AnsibleArguments.isBeside(entry, first)) {
-                beside.add(entry);
+            if (AnsibleArguments.isSiblingArgument(entry, first)) {
+                siblings.add(entry);
                 continue;
             }
             hasUnknownKey = true;
@@ -321,7 +321,7 @@ final class TaskReader {
                             DiagnosticPhrases.begin(task))
                     .help("`rappel modules` lists the available modules"));
         }
-        return new Given(found, beside, unknown);
+        return new Given(found, siblings, unknown);
     }
 
     private void unknown(YamlNode.Entry entry, String word) {

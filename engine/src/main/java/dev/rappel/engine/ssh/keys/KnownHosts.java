@@ -105,7 +105,7 @@ public final class KnownHosts {
     }
 
     /** Returns the {@code @cert-authority} entry that trusts this CA for the host. */
-    public Optional<KnownHost> authority(HostName host, PublicKeyBlob signer) {
+    public Optional<KnownHost> findCa(HostName host, PublicKeyBlob signer) {
         return lines.stream()
                 .filter(l -> l.marker() == KnownHost.Marker.CERT_AUTHORITY)
                 .filter(l -> l.key().equals(signer) && host.anyName(l::isFor))

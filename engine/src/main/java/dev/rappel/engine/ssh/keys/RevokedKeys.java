@@ -25,7 +25,7 @@ public final class RevokedKeys {
     private static final int VERSION = 1;
 
     /** The identity of a certificate. */
-    public record Issued(PublicKeyBlob authority, BigInteger serial, String id) {}
+    public record Issued(PublicKeyBlob ca, BigInteger serial, String id) {}
 
     private final Set<PublicKeyBlob> keys = new HashSet<>();
     private final Set<PublicKeyBlob> hashes = new HashSet<>();
@@ -101,7 +101,7 @@ public final class RevokedKeys {
 
     private void certificates(Buffer.PlainBuffer section) throws IOException {
         byte[] key = section.readBytes();
-        Optional<PublicKeyBlob> authority = key.length == 0 ? Optional.empty() : Optional.of(new PublicKeyBlob(key));
+        Optional<PublicKeyBlob> ca = key.length == 0 ? Optional.empty() : Optional.of(new PublicKeyBlob(key));
         byte[] _ = section.readBytes();
         while (section.available() > 0) {
             int type = section.readByte() & 0xff;
@@ -141,7 +141,7 @@ public final class RevokedKeys {
                 default -> throw new IOException("unsupported KRL certificate section type " + type);
             };
             certificates.add(
-                    c -> authority.filter(a -> !a.equals(c.authority())).isEmpty() && matches.test(c));
+                    c -> ca.filter(a -> !a.equals(c.ca())).isEmpty() && matches.test(c));
         }
     }
 

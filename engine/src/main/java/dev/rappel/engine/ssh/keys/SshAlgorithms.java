@@ -94,7 +94,7 @@ public final class SshAlgorithms {
                 setCipherFactories(CIPHERS);
             }
         };
-        config.setLoggerFactory(SILENT);
+        config.setLoggerFactory(NO_OP);
         config.setRandomFactory(new SingletonRandomFactory(RandomPadding::new));
         config.setVersion("Rappel");
         config.setKeyExchangeFactories(List.of(
@@ -130,7 +130,7 @@ public final class SshAlgorithms {
     }
 
     /** Silences SSHJ, which logs a stack trace for every failure that it also throws. */
-    private static final LoggerFactory SILENT = new LoggerFactory() {
+    private static final LoggerFactory NO_OP = new LoggerFactory() {
         @Override
         public Logger getLogger(String name) {
             return NOPLogger.NOP_LOGGER;

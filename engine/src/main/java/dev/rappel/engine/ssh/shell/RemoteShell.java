@@ -131,7 +131,7 @@ public final class RemoteShell {
         return usable && connection.isAlive() && !exec.ended();
     }
 
-    public RunAs rights() {
+    public RunAs privileges() {
         return runAs;
     }
 

@@ -107,7 +107,7 @@ final class ConnectAttempt {
             throw switch (stage) {
                 case RESOLVING -> explainer.unresolved();
                 case CONNECTING -> explainer.noAnswer(connect);
-                case GREETING -> explainer.silent(connect);
+                case GREETING -> explainer.unresponsive(connect);
                 case LOGIN -> explainer.slowLogin(min(LOGIN, limit));
             };
         } catch (InterruptedException e) {

@@ -127,7 +127,7 @@ public record ConnectFailureExplainer(
                 .help("check the route with: ip route get " + quoted(settings.address()));
     }
 
-    Failure silent(Duration limit) {
+    Failure unresponsive(Duration limit) {
         return failure(SshReason.TIMEOUT)
                 .why("the port is open, but no SSH banner arrived within "
                         + seconds(limit)
@@ -205,16 +205,16 @@ public record ConnectFailureExplainer(
      *
      * @param name the target host, which differs from the unresponsive host if a jump host stopped responding
      */
-    public static Failure silent(String name, SshConnection silent, Exception cause) {
-        String silentName = silent.target().name();
+    public static Failure unresponsive(String name, SshConnection unresponsive, Exception cause) {
+        String unresponsiveName = unresponsive.target().name();
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
-                        silentName.equals(name)
+                        unresponsiveName.equals(name)
                                 ? name + " stopped responding"
-                                : "cannot reach " + name + ": its jump host " + silentName + " stopped responding")
+                                : "cannot reach " + name + ": its jump host " + unresponsiveName + " stopped responding")
                 .reason(SshReason.TIMEOUT)
-                .why(silentName + " responded earlier in this run; it is now hung, or the network is down")
-                .help("check the console of " + silentName + "; try: " + silent.sshCommand())
+                .why(unresponsiveName + " responded earlier in this run; it is now hung, or the network is down")
+                .help("check the console of " + unresponsiveName + "; try: " + unresponsive.sshCommand())
                 .cause(cause);
     }
 

@@ -159,7 +159,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     private Optional<String> certificateProblem(KnownHosts knownHosts, Certificate<?> certificate) {
         KnownHosts.HostName host = settings.knownAs();
         PublicKeyBlob signer = new PublicKeyBlob(certificate.getSignatureKey());
-        if (knownHosts.authority(host, signer).isEmpty()) {
+        if (knownHosts.findCa(host, signer).isEmpty()) {
             return Optional.of("no @cert-authority entry for this host matches its CA, " + signer.fingerprint());
         }
         if (knownHosts.check(host, signer) instanceof KnownHosts.Verdict.Revoked

@@ -29,7 +29,7 @@ public final class SshConnection implements AutoCloseable {
     private final Optional<DirectConnection> tunnel;
     private final boolean hostKeyChanged;
     private final String sshCommand;
-    private final List<SshConnection> more = new CopyOnWriteArrayList<>();
+    private final List<SshConnection> extraConnections = new CopyOnWriteArrayList<>();
     private volatile @Nullable Opener opener;
 
     /** Opens an additional connection to the same host. */
@@ -104,7 +104,7 @@ public final class SshConnection implements AutoCloseable {
         } catch (OpenFailException e) {
             full = e;
         }
-        for (SshConnection one : more) {
+        for (SshConnection one : extraConnections) {
             try {
                 return one.client.startSession();
             } catch (OpenFailException e) {
@@ -117,7 +117,7 @@ public final class SshConnection implements AutoCloseable {
         }
         try {
             SshConnection next = factory.make();
-            more.add(next);
+            extraConnections.add(next);
             return next.client.startSession();
         } catch (Failure refused) {
             throw new IOException(refused.getMessage(), refused);
@@ -126,7 +126,7 @@ public final class SshConnection implements AutoCloseable {
 
     /** Whether the connection is usable. Becomes false shortly after the peer disappears. */
     public boolean isAlive() {
-        return client.isConnected() && client.isAuthenticated() && more.stream().allMatch(SshConnection::isAlive);
+        return client.isConnected() && client.isAuthenticated() && extraConnections.stream().allMatch(SshConnection::isAlive);
     }
 
     /**
@@ -162,7 +162,7 @@ public final class SshConnection implements AutoCloseable {
     /** Closes the connection and all its channels immediately. */
     @Override
     public void close() {
-        more.forEach(SshConnection::close);
+        extraConnections.forEach(SshConnection::close);
         try {
             client.disconnect();
         } catch (IOException e) {

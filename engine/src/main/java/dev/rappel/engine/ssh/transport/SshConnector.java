@@ -275,9 +275,9 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
             try {
                 connection = attempt.run(untried.subList(0, keyCount), password, left);
             } catch (Failure e) {
-                Optional<SshConnection> silent =
+                Optional<SshConnection> unresponsive =
                         route.jump().isPresent() ? route.jump().get().firstUnresponsive() : Optional.empty();
-                throw silent.isPresent() ? ConnectFailureExplainer.silent(target.name(), silent.get(), e) : e;
+                throw unresponsive.isPresent() ? ConnectFailureExplainer.unresponsive(target.name(), unresponsive.get(), e) : e;
             }
             if (connection.isPresent()) {
                 return connection.get();

@@ -95,9 +95,9 @@ final class PlaybookReaderTest {
 
     /** Ansible decrypts what it copies; a host would get a key that nothing can read. */
     @Test
-    void rejects_encrypted_files(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("server.key"), "$ANSIBLE_VAULT;1.1;AES256\n6231\n");
-        Path file = folder.resolve("site.yml");
+    void rejects_encrypted_files(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("server.key"), "$ANSIBLE_VAULT;1.1;AES256\n6231\n");
+        Path file = directory.resolve("site.yml");
         for (String argument : List.of("file", "page")) {
             String text = "- hosts: a1\n  tasks:\n    - prove: {that: 'true', " + argument + ": server.key}\n";
             new PlaybookReader(PlaybookContext.of(SampleModules.ALL).with(INVENTORY), problems)

@@ -91,8 +91,8 @@ final class SshConfigOutputParserTest {
     }
 
     @Test
-    void a_path_with_a_space_is_found_although_ssh_prints_it_without_quotes(@TempDir Path folder) throws Exception {
-        Path spaced = Files.createFile(folder.resolve("my hosts"));
+    void a_path_with_a_space_is_found_although_ssh_prints_it_without_quotes(@TempDir Path directory) throws Exception {
+        Path spaced = Files.createFile(directory.resolve("my hosts"));
 
         assertThat(read("userknownhostsfile " + spaced + " /other").userKnownHosts())
                 .containsExactly(spaced, Path.of("/other"));

@@ -120,9 +120,9 @@ final class KnownHostsTest {
     void a_ca_entry_applies_only_to_certificates() {
         unknown(line("@cert-authority *", ED), "web1", 22, ED);
         KnownHosts known = KnownHosts.of(FILE, line("@cert-authority *.lan", ED));
-        assertThat(known.authority(KnownHosts.HostName.of("web1.lan", 22), ED)).isPresent();
-        assertThat(known.authority(KnownHosts.HostName.of("web1", 22), ED)).isEmpty();
-        assertThat(known.authority(KnownHosts.HostName.of("web1.lan", 22), OTHER))
+        assertThat(known.findCa(KnownHosts.HostName.of("web1.lan", 22), ED)).isPresent();
+        assertThat(known.findCa(KnownHosts.HostName.of("web1", 22), ED)).isEmpty();
+        assertThat(known.findCa(KnownHosts.HostName.of("web1.lan", 22), OTHER))
                 .isEmpty();
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class PrivateKeyFilesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void a_security_key_is_left_to_the_agent() throws Exception {
@@ -22,9 +22,9 @@ final class PrivateKeyFilesTest {
                 .putBytes(new byte[32])
                 .putString("ssh:")
                 .getCompactData();
-        Path key = Files.writeString(folder.resolve("id_ed25519_sk"), "its handle");
+        Path key = Files.writeString(directory.resolve("id_ed25519_sk"), "its handle");
         Files.writeString(
-                folder.resolve("id_ed25519_sk.pub"),
+                directory.resolve("id_ed25519_sk.pub"),
                 "sk-ssh-ed25519@openssh.com " + Base64.getEncoder().encodeToString(open) + " eva");
 
         assertThat(new PrivateKeyFiles(SshAlgorithms.offered(), KeyPassphraseSource.NONE).load(key))
@@ -39,7 +39,7 @@ final class PrivateKeyFilesTest {
     void a_key_that_cannot_be_read_is_never_quoted(String kind) throws Exception {
         String secret = "MIIEowIBAAKCAQEAsecret+key/";
         Path key = Files.writeString(
-                folder.resolve("id"),
+                directory.resolve("id"),
                 "-----BEGIN %sPRIVATE KEY----- %s %s -----END %sPRIVATE KEY-----\n"
                         .formatted(kind, secret.repeat(3), secret, kind));
 
@@ -52,7 +52,7 @@ final class PrivateKeyFilesTest {
     /** An agent that holds it can only be asked for it by its public half. */
     @Test
     void the_public_key_is_read_from_an_encrypted_key_file() throws Exception {
-        Path key = Files.writeString(folder.resolve("id_ed25519"), """
+        Path key = Files.writeString(directory.resolve("id_ed25519"), """
             -----BEGIN OPENSSH PRIVATE KEY-----
             b3BlbnNzaC1rZXktdjEAAAAACmFlczI1Ni1jdHIAAAAGYmNyeXB0AAAAGAAAABBrAKDEbc
             eQcwScyVRN3jDZAAAAAQAAAAEAAAAzAAAAC3NzaC1lZDI1NTE5AAAAIDB/isM9VXt1zuJn

@@ -43,14 +43,14 @@ final class RevokedKeysTest {
             + "pvpj5zJcMDH5C3F6";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static PublicKeyBlob key(String base64) {
         return new PublicKeyBlob(Base64.getDecoder().decode(base64));
     }
 
     private RevokedKeys read(byte[] bytes) throws IOException {
-        return RevokedKeys.read(Files.write(folder.resolve("revoked"), bytes));
+        return RevokedKeys.read(Files.write(directory.resolve("revoked"), bytes));
     }
 
     private static RevokedKeys.Issued issued(PublicKeyBlob by, int serial, String id) {

@@ -44,7 +44,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
      * @param home whether the home directory exists
      * @param password whether the current password hash is the requested one
      * @param sshKey the public key, if the requested key file exists
-     * @param sshFolder whether the key file's directory exists
+     * @param sshDirectory whether the key file's directory exists
      * @param sharedGroup the default primary group of a new user; empty if it is named after the
      *     user
      */
@@ -56,7 +56,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             boolean home,
             boolean password,
             Optional<String> sshKey,
-            boolean sshFolder,
+            boolean sshDirectory,
             Optional<String> sharedGroup) {}
 
     /** The user's {@code /etc/passwd} entry, plus the name of the primary group. */
@@ -167,7 +167,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 observed.home(),
                 observed.password(),
                 observed.sshKey(),
-                observed.sshFolder(),
+                observed.sshDirectory(),
                 observed.sharedGroup().filter(_ -> !created.contains(call.args().name())));
     }
 
@@ -327,7 +327,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         Set<String> made = change.acts().stream().map(Act::subject).collect(Collectors.toSet());
         List<Step> then = new ArrayList<>();
         if (made.contains(key)) {
-            then.add(step(args, "no-key", key, before.sshFolder() ? "stays" : ""));
+            then.add(step(args, "no-key", key, before.sshDirectory() ? "stays" : ""));
         }
         if (made.contains(home) || before.entry().isEmpty()) {
             then.add(step(

@@ -68,8 +68,8 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
             return observed;
         }
         Need need = observed.need();
-        if (need instanceof Need.MissingDirectory(String folder)
-                && PlannedPathCheck.willExist(folder, earlier).orElse(false)) {
+        if (need instanceof Need.MissingDirectory(String directory)
+                && PlannedPathCheck.willExist(directory, earlier).orElse(false)) {
             need = new Need.Yes();
         }
         if (args.creates().isPresent()) {
@@ -133,9 +133,9 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
         }
         return switch (state.need()) {
             case Need.No _ -> new Change.None<>();
-            case Need.MissingDirectory(String folder) ->
+            case Need.MissingDirectory(String directory) ->
                 new Change.Blocked<>(
-                        "the working directory " + folder + " does not exist",
+                        "the working directory " + directory + " does not exist",
                         "create it first, or correct `chdir`",
                         Change.Lifted.BY_ACTS);
             case Need.MissingUnit(String unit) ->

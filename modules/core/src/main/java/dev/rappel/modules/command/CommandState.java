@@ -18,7 +18,7 @@ public record CommandState(Need need, Optional<Ran> ran) {
         record No(String why) implements Need {}
 
         /** The working directory does not exist. */
-        record MissingDirectory(String folder) implements Need {}
+        record MissingDirectory(String directory) implements Need {}
 
         /** The command must run, but the unit named in {@code disrupts} does not exist. */
         record MissingUnit(String unit) implements Need {}

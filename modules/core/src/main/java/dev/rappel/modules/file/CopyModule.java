@@ -38,7 +38,7 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
                         call.args().at().path(),
                         false,
                         Optional.of(PathQuery.Wanted.anything(0)),
-                        placement(call, Optional.empty()).rights(),
+                        placement(call, Optional.empty()).ownership(),
                         false);
     }
 

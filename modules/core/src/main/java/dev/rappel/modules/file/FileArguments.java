@@ -91,7 +91,7 @@ public record FileArguments(
         return kind(state, recurse);
     }
 
-    FileOwnership rights() {
+    FileOwnership ownership() {
         return new FileOwnership(owner, group, mode);
     }
 

@@ -41,7 +41,7 @@ public final class FileModule implements Module<FileArguments, PathState> {
                 path(call),
                 follows(args),
                 Optional.empty(),
-                args.rights(),
+                args.ownership(),
                 args.recurse() || args.kind() == FileArguments.State.ABSENT);
         return new ObservationMethod.Scripted<>(query.script(), query::read);
     }

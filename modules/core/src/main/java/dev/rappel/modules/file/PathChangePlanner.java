@@ -34,7 +34,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (args.kind() == FileArguments.State.ABSENT) {
             return absent(state);
         }
-        Optional<FileOwnership.Obstacle> unknown = args.rights().obstacle(state);
+        Optional<FileOwnership.Obstacle> unknown = args.ownership().obstacle(state);
         if (unknown.isPresent()) {
             return unknown.get().blocked();
         }
@@ -91,7 +91,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
 
     /** The empty file that {@code state: touch} creates. */
     private FilePlacement empty() {
-        return new FilePlacement(path, UploadedContent.of(new Value.Text("")), args.rights(), Optional.empty(), false);
+        return new FilePlacement(path, UploadedContent.of(new Value.Text("")), args.ownership(), Optional.empty(), false);
     }
 
     private Change<PathState> file(PathState state) {
@@ -101,14 +101,14 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                         "no such file: " + path.text(),
                         "create it with `copy` or `template`; `file` only sets its permissions",
                         Change.Lifted.BY_PROGRAMS);
-            case PathEntry.Directory folder when allowsDirectory() -> rights(state, folder.owned());
+            case PathEntry.Directory directory when allowsDirectory() -> planOwnership(state, directory.owned());
             case PathEntry.Directory _, PathEntry.Link _ ->
                 new Change.Blocked<>(
                         path.text() + " is " + state.at().noun(),
                         "use `state: directory` or `state: link`",
                         Change.Lifted.BY_PROGRAMS);
-            case PathEntry.RegularFile plain -> rights(state, plain.owned());
-            case PathEntry.Other other -> rights(state, other.owned());
+            case PathEntry.RegularFile plain -> planOwnership(state, plain.owned());
+            case PathEntry.Other other -> planOwnership(state, other.owned());
         };
     }
 
@@ -129,7 +129,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 if (!state.mayReplace()) {
                     yield FileOwnership.unwritable(path, state).blocked();
                 }
-                PathEntry.Owned owned = args.rights().fresh(state, DEFAULT_MODE);
+                PathEntry.Owned owned = args.ownership().fresh(state, DEFAULT_MODE);
                 Act act = Act.quiet(
                                 Act.Kind.CREATE,
                                 path.text(),
@@ -138,13 +138,13 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                         .having(List.of(new FileEffect.DirectoryCreated(path, owned)));
                 yield some(act, state.at(new PathEntry.Directory(owned)));
             }
-            case PathEntry.Directory folder -> rights(state, folder.owned());
+            case PathEntry.Directory directory -> planOwnership(state, directory.owned());
             case PathEntry.RegularFile _, PathEntry.Link _, PathEntry.Other _ -> wrongKind(state);
         };
     }
 
     private Change<PathState> link(PathState state, String target) {
-        PathEntry.Owned owned = args.rights().fresh(state, 0777);
+        PathEntry.Owned owned = args.ownership().fresh(state, 0777);
         String description = switch (state.at()) {
             case PathEntry.Absent _ -> "link → " + target;
             case PathEntry.Link(var _, String now) -> now.equals(target) ? "" : "link " + now + " → " + target;
@@ -179,7 +179,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         PathEntry.Owned now =
                 state.at() instanceof PathEntry.Link link && description.isEmpty() ? link.owned() : state.own(0777);
         PathEntry.Owned then =
-                description.isEmpty() ? args.rights().on(now, state).mode(now.mode()) : owned;
+                description.isEmpty() ? args.ownership().on(now, state).mode(now.mode()) : owned;
         boolean chown = now.uid() != then.uid() || now.gid() != then.gid();
         if (description.isEmpty()) {
             descriptions.addAll(FileOwnership.differences(now, then));
@@ -211,12 +211,12 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 state.at(new PathEntry.Link(then, target)));
     }
 
-    private Change<PathState> rights(PathState state, PathEntry.Owned now) {
+    private Change<PathState> planOwnership(PathState state, PathEntry.Owned now) {
         if (state.withinLater()) {
             return new Change.Blocked<>(
                     "earlier tasks may add files to " + path.text(), "run those first", Change.Lifted.BY_ACTS);
         }
-        PathEntry.Owned then = args.rights().on(now, state);
+        PathEntry.Owned then = args.ownership().on(now, state);
         List<String> descriptions = FileOwnership.differences(now, then);
         Optional<FileOwnership.Obstacle> forbidden = FileOwnership.forbidden(path, now, then, state);
         if (forbidden.isPresent()) {

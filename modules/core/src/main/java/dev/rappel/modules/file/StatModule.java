@@ -76,7 +76,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
      * special file, the resolved target of a link, and the hash computed by the command $11, if
      * given.
      */
-    private static final String MORE = """
+    private static final String ATTRIBUTES_SCRIPT = """
         shift 10
         if s=$(stat $look -c %Y -- "$p" 2>/dev/null); then
           for t in r w x b c p S; do [ ! "-$t" "$p" ] || s="$s $t"; done
@@ -89,13 +89,13 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     /**
      * The state of a path.
      *
-     * @param more the tokens printed by {@link #MORE}
+     * @param attributes the tokens printed by {@link #ATTRIBUTES_SCRIPT}
      * @param settled whether no earlier task in the plan can change the path
      */
-    record State(PathState path, List<String> more, boolean settled) {
+    record State(PathState path, List<String> attributes, boolean settled) {
         /** Returns the remainder of the token that starts with the prefix. */
         Optional<String> word(String prefix) {
-            return more.stream()
+            return attributes.stream()
                     .filter(word -> word.startsWith(prefix))
                     .findFirst()
                     .map(word -> word.substring(prefix.length()));
@@ -124,7 +124,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                         ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum"
                         : ""));
         return new ObservationMethod.Scripted<>(
-                new Script(script.text() + MORE, parameters, script.environment(), script.deadline()),
+                new Script(script.text() + ATTRIBUTES_SCRIPT, parameters, script.environment(), script.deadline()),
                 reply -> new State(
                         query.read(reply),
                         reply.out()
@@ -142,7 +142,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
         PathState then = PathPrediction.of(observed.path(), HostPath.of("path", args.path()), args.follow(), earlier);
         return new State(
                 observed.path(),
-                observed.more(),
+                observed.attributes(),
                 then.at().equals(observed.path().at())
                         && then.place().equals(observed.path().place())
                         && earlier.stream().noneMatch(StatModule::mayDoAnything));
@@ -187,10 +187,10 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                         .put("gid", owned.gid())
                         .put("pw_name", owned.user())
                         .put("gr_name", owned.group())
-                        .put("mtime", Long.parseLong(state.more().getFirst()))
-                        .put("readable", state.more().contains("r"))
-                        .put("writeable", state.more().contains("w"))
-                        .put("executable", state.more().contains("x")));
+                        .put("mtime", Long.parseLong(state.attributes().getFirst()))
+                        .put("readable", state.attributes().contains("r"))
+                        .put("writeable", state.attributes().contains("w"))
+                        .put("executable", state.attributes().contains("x")));
         if (at instanceof PathEntry.RegularFile plain) {
             stat.put("size", plain.size());
             plain.sha256().or(() -> state.word(SUM)).ifPresent(hash -> stat.put("checksum", hash));
@@ -205,6 +205,6 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     }
 
     private static boolean isOther(State state, String test) {
-        return state.path().at() instanceof PathEntry.Other && state.more().contains(test);
+        return state.path().at() instanceof PathEntry.Other && state.attributes().contains(test);
     }
 }

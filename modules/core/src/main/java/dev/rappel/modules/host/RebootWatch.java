@@ -53,8 +53,8 @@ final class RebootWatch {
             BootState now;
             try {
                 now = RebootModule.readBootState(host, false);
-            } catch (Failure away) {
-                status = describeOutage(away);
+            } catch (Failure unreachable) {
+                status = describeOutage(unreachable);
                 continue;
             }
             if (now.id().equals(before.id())) {
@@ -105,11 +105,11 @@ final class RebootWatch {
                     throw StepRunner.failure(host.name() + " has rebooted, but `test_command` failed", reply);
                 }
                 status = "`test_command` exited with status " + reply.status();
-            } catch (Failure away) {
+            } catch (Failure unreachable) {
                 if (time.isOver()) {
-                    throw away;
+                    throw unreachable;
                 }
-                status = describeOutage(away);
+                status = describeOutage(unreachable);
             }
             pause("waiting", status);
         }
@@ -128,11 +128,11 @@ final class RebootWatch {
      * Returns a status message for an error that occurred during the reboot, when errors are expected. Rethrows the
      * error if another run holds the host's lock, because waiting will not fix that.
      */
-    static String describeOutage(Failure away) throws Failure {
-        if (away.kind() == Failure.Kind.LOCKED) {
-            throw away;
+    static String describeOutage(Failure unreachable) throws Failure {
+        if (unreachable.kind() == Failure.Kind.LOCKED) {
+            throw unreachable;
         }
-        return away.getMessage();
+        return unreachable.getMessage();
     }
 
     private Failure unitsDown(SequencedMap<String, String> missing) throws InterruptedException {

@@ -52,7 +52,7 @@ public final class HttpConnection implements AutoCloseable {
      */
     @FunctionalInterface
     public interface Failures {
-        Failure of(String path, String why, Optional<Failure> trouble);
+        Failure of(String path, String why, Optional<Failure> error);
     }
 
     /**

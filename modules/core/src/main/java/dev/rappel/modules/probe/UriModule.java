@@ -82,7 +82,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
                 response.status() < 0
                         ? subject(call) + " did not respond"
                         : subject(call) + " returned " + response.status());
-        throw failure.why(response.trouble().orElse("expected " + wanted(call.args())))
+        throw failure.why(response.error().orElse("expected " + wanted(call.args())))
                 .help(
                         response.status() < 0
                                 ? "check that the service is running; use `until`, `retries` and `delay` to wait for it"

@@ -12,10 +12,10 @@ import java.util.Optional;
  *
  * @param status the HTTP status; -1 if there was no response
  * @param result the task's result fields
- * @param trouble the error, if there was no response
+ * @param error the error, if there was no response
  * @param shown the first lines of the body, shown if the status is unexpected
  */
-public record UriResult(int status, Value.MapValue result, Optional<String> trouble, List<String> shown) {
+public record UriResult(int status, Value.MapValue result, Optional<String> error, List<String> shown) {
     private static final int LINES = 8;
     private static final int WIDTH = 200;
 
@@ -47,8 +47,8 @@ public record UriResult(int status, Value.MapValue result, Optional<String> trou
         return line.length() <= WIDTH ? line : line.substring(0, WIDTH) + " …";
     }
 
-    static UriResult noResponse(String url, String trouble, Duration took) {
-        return new UriResult(-1, result(-1, "", new Value.Nothing(), url, took), Optional.of(trouble), List.of());
+    static UriResult noResponse(String url, String error, Duration took) {
+        return new UriResult(-1, result(-1, "", new Value.Nothing(), url, took), Optional.of(error), List.of());
     }
 
     /**

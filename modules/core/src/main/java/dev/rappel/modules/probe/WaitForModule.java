@@ -78,7 +78,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         long reportedSecond = -1;
         while (true) {
 
-            ProbeResult probe = look(host, args, before, time.remaining());
+            ProbeResult probe = probe(host, args, before, time.remaining());
             if (probe.satisfied()) {
                 return outcome(args, time.elapsed());
             }
@@ -106,7 +106,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         }
     }
 
-    private static ProbeResult look(HostAccess host, WaitForArguments args, String before, Duration left)
+    private static ProbeResult probe(HostAccess host, WaitForArguments args, String before, Duration left)
             throws Failure, InterruptedException {
         if (args.port().isPresent()) {
             Duration one = Duration.ofSeconds(args.connectTimeout());

@@ -30,9 +30,9 @@ public final class CertificateChainCheck {
         if (trusted.contains(chain.getFirst())) {
             return true;
         }
-        List<X509Certificate> authorities =
+        List<X509Certificate> caCertificates =
                 trusted.stream().filter(CertificateChainCheck::canSign).toList();
-        if (authorities.isEmpty()) {
+        if (caCertificates.isEmpty()) {
             return false;
         }
         try {
@@ -42,7 +42,7 @@ public final class CertificateChainCheck {
             // X.509 v1 CA to
             // outlive what it signed, and a renewed CA to keep its serial number.
             PKIXBuilderParameters parameters = new PKIXBuilderParameters(
-                    authorities.stream()
+                    caCertificates.stream()
                             .map(a -> new TrustAnchor(a.getSubjectX500Principal(), a.getPublicKey(), null))
                             .collect(Collectors.toSet()),
                     wanted);

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code command} with real programs. */
 class CommandsHereTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final LocalHost host = new LocalHost();
     private final CommandModule command = new CommandModule();
 
     private ModuleCall<CommandArguments> call(String yaml, String... secret) {
-        return Arguments.call(CommandArguments.class, yaml.replace("HERE", folder.toString()), secret);
+        return Arguments.call(CommandArguments.class, yaml.replace("HERE", directory.toString()), secret);
     }
 
     private static String text(Value.MapValue result, String name) {
@@ -56,10 +56,10 @@ class CommandsHereTest {
             chdir: HERE
             creates: a*b
             environment: {N: "it's"}
-            """.replace("HERE", folder.toString()));
+            """.replace("HERE", directory.toString()));
         var round = Rounds.run(host, new ShellModule(), call);
         assertThat(text(round.result(), "stdout")).isEqualTo("3");
-        assertThat(folder.resolve("a b")).hasContent("first\nit's 1\nit's 2\n");
+        assertThat(directory.resolve("a b")).hasContent("first\nit's 1\nit's 2\n");
         assertThat(Rounds.diff(host, new ShellModule(), call)).isInstanceOf(Change.None.class);
     }
 
@@ -72,7 +72,7 @@ class CommandsHereTest {
             chdir: HERE
             ok: [3]
             """));
-        assertThat(text(round.result(), "stdout")).isEqualTo("a\n%s\\n\nit's\n" + folder.toRealPath());
+        assertThat(text(round.result(), "stdout")).isEqualTo("a\n%s\\n\nit's\n" + directory.toRealPath());
         assertThat(text(round.result(), "stderr")).isEqualTo("oops");
         assertThat(text(round.result(), "rc")).isEqualTo("3");
     }
@@ -104,14 +104,14 @@ class CommandsHereTest {
      */
     @Test
     void what_removes_names_may_stay() throws Exception {
-        Files.writeString(folder.resolve("x"), "kept");
+        Files.writeString(directory.resolve("x"), "kept");
         var round = Rounds.run(host, command, call("{cmd: cat HERE/x, removes: HERE/x}"));
         assertThat(text(round.result(), "stdout")).isEqualTo("kept");
     }
 
     @Test
     void several_commands_may_need_the_same_file() throws Exception {
-        Files.writeString(folder.resolve("x"), "kept");
+        Files.writeString(directory.resolve("x"), "kept");
         ModuleCall<CommandArguments> call = call("{cmd: cat HERE/x, removes: HERE/x}");
         CommandState seen = Rounds.observe(host, command, call);
         List<Act> first = ((Change.Some<CommandState>) command.diff(seen, call)).acts();
@@ -122,7 +122,7 @@ class CommandsHereTest {
     void removes_and_unless_are_asked_on_the_host() throws Exception {
         ModuleCall<CommandArguments> clean = call("{cmd: rm HERE/x, removes: HERE/x}");
         assertThat(Rounds.diff(host, command, clean)).isInstanceOf(Change.None.class);
-        Files.writeString(folder.resolve("x"), "");
+        Files.writeString(directory.resolve("x"), "");
         Rounds.run(host, command, clean);
         ModuleCall<CommandArguments> once = call("{argv: [sh, -c, echo ready > HERE/y], unless: grep -q ready HERE/y}");
         Rounds.run(host, command, once);
@@ -143,7 +143,7 @@ class CommandsHereTest {
 
     @Test
     void a_command_that_only_reads_is_run_to_look_and_never_changes_anything() throws Exception {
-        Files.writeString(folder.resolve("x"), "hello\n");
+        Files.writeString(directory.resolve("x"), "hello\n");
         ModuleCall<CommandArguments> call = call("{cmd: cat HERE/x, read_only: true}");
         CommandState state = Rounds.observe(host, command, call);
         assertThat(command.diff(state, call)).isInstanceOf(Change.None.class);
@@ -226,7 +226,7 @@ class CommandsHereTest {
         assertThat(Rounds.diff(withSystemctl(missing), command, call("{cmd: 'true', disrupts: ectd, creates: HERE}")))
                 .isInstanceOf(Change.None.class);
 
-        Files.createFile(folder.resolve("ectd.yaml"));
+        Files.createFile(directory.resolve("ectd.yaml"));
         assertThat(Rounds.diff(withSystemctl(missing), command, call))
                 .as("a static pod")
                 .isInstanceOf(Change.Some.class);
@@ -249,7 +249,7 @@ class CommandsHereTest {
             public ScriptResult run(Script script) throws InterruptedException {
                 return super.run(new Script(
                         "systemctl() { " + code + "; }\n"
-                                + script.text().replace("/etc/kubernetes/manifests", folder.toString()),
+                                + script.text().replace("/etc/kubernetes/manifests", directory.toString()),
                         script.parameters(),
                         script.environment(),
                         script.deadline()));

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code copy} and {@code file} on a real file system, and their rollback. */
 class FilesHereTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @TempDir
     Path notes;
@@ -68,7 +68,7 @@ class FilesHereTest {
                 Optional.empty(),
                 Optional.of(content),
                 new FileDestinationArguments(
-                        folder.resolve(name).toString(),
+                        directory.resolve(name).toString(),
                         Optional.empty(),
                         Optional.empty(),
                         FileMode.parse(mode),
@@ -84,7 +84,7 @@ class FilesHereTest {
     private ModuleCall<FileArguments> path(
             String name, FileArguments.State state, Optional<String> src, String mode, boolean recurse) {
         return ModuleCall.of(new FileArguments(
-                folder.resolve(name).toString(),
+                directory.resolve(name).toString(),
                 Optional.of(state),
                 src,
                 Optional.empty(),
@@ -98,7 +98,7 @@ class FilesHereTest {
     }
 
     private ModuleCall<FileArguments> file(String yaml) {
-        return Arguments.call(FileArguments.class, "{path: " + folder + "/f, " + yaml + "}");
+        return Arguments.call(FileArguments.class, "{path: " + directory + "/f, " + yaml + "}");
     }
 
     private static String mode(Path path) throws IOException {
@@ -106,8 +106,8 @@ class FilesHereTest {
     }
 
     private List<String> names() throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.map(p -> folder.relativize(p).toString())
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.map(p -> directory.relativize(p).toString())
                     .filter(n -> !n.isEmpty())
                     .sorted()
                     .toList();
@@ -118,7 +118,7 @@ class FilesHereTest {
     void a_new_file_is_made_and_goes_away_again() throws Exception {
         ModuleCall<CopyArguments> call = content("a 'b' \"c\"\n$d ü", "one\ntwo\n", "0640");
         var round = Rounds.run(host, copy, call);
-        Path made = folder.resolve("a 'b' \"c\"\n$d ü");
+        Path made = directory.resolve("a 'b' \"c\"\n$d ü");
         assertThat(made).hasContent("one\ntwo\n");
         assertThat(mode(made)).isEqualTo("rw-r-----");
         assertThat(round.acts().getFirst().kind()).isEqualTo(Act.Kind.CREATE);
@@ -132,7 +132,7 @@ class FilesHereTest {
     void a_large_file_that_changed_is_noticed_though_size_and_time_are_the_same() throws Exception {
         ModuleCall<CopyArguments> call = content("large", "a".repeat(5_000_000), "0644");
         var _ = Rounds.run(host, copy, call);
-        Path large = folder.resolve("large");
+        Path large = directory.resolve("large");
         FileTime before = Files.getLastModifiedTime(large);
         try (FileChannel channel = FileChannel.open(large, StandardOpenOption.WRITE)) {
             int _ = channel.write(ByteBuffer.wrap(new byte[] {'b'}), 4_000_000);
@@ -143,7 +143,7 @@ class FilesHereTest {
 
     @Test
     void a_changed_file_is_put_back_with_its_rights() throws Exception {
-        Path there = Files.writeString(folder.resolve("app.conf"), "old\n");
+        Path there = Files.writeString(directory.resolve("app.conf"), "old\n");
         Files.setPosixFilePermissions(there, PosixFilePermissions.fromString("rw-r--r--"));
         var round = Rounds.run(host, copy, content("app.conf", "new\n", "0600"));
         assertThat(there).hasContent("new\n");
@@ -159,7 +159,7 @@ class FilesHereTest {
     /** Programs that read all files of a folder must find the new one only. */
     @Test
     void old_files_wait_outside_their_folder_and_leave_nothing_there() throws Exception {
-        Path conf = Files.createDirectories(folder.resolve("logrotate.d"));
+        Path conf = Files.createDirectories(directory.resolve("logrotate.d"));
         Files.writeString(conf.resolve("app"), "old\n");
         Files.writeString(conf.resolve("gone"), "old\n");
         Files.createSymbolicLink(conf.resolve("link"), Path.of("app"));
@@ -187,31 +187,31 @@ class FilesHereTest {
         var first = Rounds.run(host, copy, content("made", "of one\n", "0644"));
         Rounds.run(host, copy, content("made", "of two\n", "0644"));
         Rounds.undo(host, first.undo());
-        assertThat(folder.resolve("made")).hasContent("of two\n");
+        assertThat(directory.resolve("made")).hasContent("of two\n");
 
-        Files.writeString(folder.resolve("there"), "old\n");
+        Files.writeString(directory.resolve("there"), "old\n");
         var one = Rounds.run(host, copy, content("there", "of one\n", "0644"));
         var two = Rounds.run(host, copy, content("there", "of two\n", "0644"));
         Rounds.undo(host, one.undo());
-        assertThat(folder.resolve("there")).hasContent("of two\n");
+        assertThat(directory.resolve("there")).hasContent("of two\n");
         Rounds.undo(host, two.undo());
         Rounds.undo(host, one.undo());
-        assertThat(folder.resolve("there")).hasContent("old\n");
+        assertThat(directory.resolve("there")).hasContent("old\n");
 
-        Files.createSymbolicLink(folder.resolve("link"), Path.of("old"));
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("old"));
         var link = Rounds.run(host, file, path("link", FileArguments.State.LINK, Optional.of("one"), ""));
         Rounds.run(host, file, path("link", FileArguments.State.LINK, Optional.of("two"), ""));
         Rounds.undo(host, link.undo());
-        assertThat(Files.readSymbolicLink(folder.resolve("link"))).isEqualTo(Path.of("two"));
+        assertThat(Files.readSymbolicLink(directory.resolve("link"))).isEqualTo(Path.of("two"));
     }
 
     @Test
     void what_a_program_has_made_of_a_new_file_goes_with_it() throws Exception {
-        Path there = Files.writeString(folder.resolve("app.conf"), "old\n");
+        Path there = Files.writeString(directory.resolve("app.conf"), "old\n");
         var changed = Rounds.run(host, copy, content("app.conf", "new\n", "0644"));
         var made = Rounds.run(host, copy, content("made", "new\n", "0644"));
         Files.writeString(there, "edited\n");
-        Files.writeString(folder.resolve("made"), "edited\n");
+        Files.writeString(directory.resolve("made"), "edited\n");
         Rounds.undo(host, made.undo());
         Rounds.undo(host, changed.undo());
         assertThat(there).hasContent("old\n");
@@ -220,7 +220,7 @@ class FilesHereTest {
 
     @Test
     void two_changes_of_one_file_are_taken_back_one_after_the_other() throws Exception {
-        Path there = Files.writeString(folder.resolve("app.conf"), "first\n");
+        Path there = Files.writeString(directory.resolve("app.conf"), "first\n");
         var second = Rounds.run(host, copy, content("app.conf", "second\n", "0644"));
         var third = Rounds.run(host, copy, content("app.conf", "third\n", "0644"));
         assertThat(there).hasContent("third\n");
@@ -235,8 +235,8 @@ class FilesHereTest {
 
     @Test
     void a_change_that_was_only_begun_is_taken_back_without_harm() throws Exception {
-        Path there = Files.writeString(folder.resolve("app.conf"), "old\n");
-        Files.writeString(folder.resolve(".app.conf.rappel-before"), "older still\n");
+        Path there = Files.writeString(directory.resolve("app.conf"), "old\n");
+        Files.writeString(directory.resolve(".app.conf.rappel-before"), "older still\n");
         ModuleCall<CopyArguments> call = content("app.conf", "new\n", "0600");
         var state = Rounds.observe(host, copy, call);
         var some = (Change.Some<PathState>) copy.diff(state, call);
@@ -246,7 +246,7 @@ class FilesHereTest {
 
     @Test
     void a_file_that_its_check_refuses_never_takes_its_place() throws Exception {
-        Path there = Files.writeString(folder.resolve("app.conf"), "good\n");
+        Path there = Files.writeString(directory.resolve("app.conf"), "good\n");
         ModuleCall<CopyArguments> call = content("app.conf", "bad\n", "0644", Optional.of("grep -q good %s"));
         assertThatThrownBy(() -> Rounds.run(host, copy, call))
                 .isInstanceOf(Failure.class)
@@ -262,7 +262,7 @@ class FilesHereTest {
 
     @Test
     void a_link_in_the_way_of_a_file_comes_back() throws Exception {
-        Path link = Files.createSymbolicLink(folder.resolve("prog"), Path.of("prog-1"));
+        Path link = Files.createSymbolicLink(directory.resolve("prog"), Path.of("prog-1"));
         var round = Rounds.run(host, copy, content("prog", "x", "0755"));
         assertThat(Files.isSymbolicLink(link)).isFalse();
         Rounds.undo(host, round.undo());
@@ -273,13 +273,13 @@ class FilesHereTest {
     void folders_come_with_those_above_them_and_go_with_them_unless_used() throws Exception {
         ModuleCall<FileArguments> call = path("a/b c/d", FileArguments.State.DIRECTORY, Optional.empty(), "0750");
         var round = Rounds.run(host, file, call);
-        assertThat(mode(folder.resolve("a/b c/d"))).isEqualTo("rwxr-x---");
-        assertThat(mode(folder.resolve("a/b c"))).isEqualTo("rwxr-x---");
-        assertThat(mode(folder.resolve("a"))).isEqualTo("rwxr-x---");
+        assertThat(mode(directory.resolve("a/b c/d"))).isEqualTo("rwxr-x---");
+        assertThat(mode(directory.resolve("a/b c"))).isEqualTo("rwxr-x---");
+        assertThat(mode(directory.resolve("a"))).isEqualTo("rwxr-x---");
         Rounds.undo(host, round.undo());
         assertThat(names()).isEmpty();
         var again = Rounds.run(host, file, call);
-        Files.writeString(folder.resolve("a/used"), "");
+        Files.writeString(directory.resolve("a/used"), "");
         Rounds.undo(host, again.undo());
         assertThat(names()).containsExactly("a", "a/used");
     }
@@ -287,7 +287,7 @@ class FilesHereTest {
     @Test
     void a_number_that_is_no_users_does_not_become_the_group_that_is_named() throws Exception {
         FileArguments args = new FileArguments(
-                folder.toString(),
+                directory.toString(),
                 Optional.of(FileArguments.State.DIRECTORY),
                 Optional.empty(),
                 Optional.of("4000111"),
@@ -305,20 +305,20 @@ class FilesHereTest {
 
     @Test
     void what_is_removed_is_kept_until_it_is_put_back() throws Exception {
-        Files.createDirectories(folder.resolve("data/deep"));
-        Files.writeString(folder.resolve("data/deep/file"), "x");
+        Files.createDirectories(directory.resolve("data/deep"));
+        Files.writeString(directory.resolve("data/deep/file"), "x");
         ModuleCall<FileArguments> call = path("data", FileArguments.State.ABSENT, Optional.empty(), "");
         var round = Rounds.run(host, file, call);
-        assertThat(folder.resolve("data")).doesNotExist();
+        assertThat(directory.resolve("data")).doesNotExist();
         Rounds.undo(host, round.undo());
         Rounds.undo(host, round.undo());
-        assertThat(folder.resolve("data/deep/file")).hasContent("x");
+        assertThat(directory.resolve("data/deep/file")).hasContent("x");
         assertThat(names()).containsExactly("data", "data/deep", "data/deep/file");
     }
 
     @Test
     void what_something_makes_anew_gives_way_to_what_was_removed_there() throws Exception {
-        Path data = Files.createDirectories(folder.resolve("data"));
+        Path data = Files.createDirectories(directory.resolve("data"));
         Files.writeString(data.resolve("file"), "x");
         ModuleCall<FileArguments> call = path("data", FileArguments.State.ABSENT, Optional.empty(), "");
         var round = Rounds.run(host, file, call);
@@ -336,7 +336,7 @@ class FilesHereTest {
 
     @Test
     void what_a_killed_run_had_removed_outlives_the_next_one_and_what_was_half_made() throws Exception {
-        Path data = Files.writeString(folder.resolve("data"), "original");
+        Path data = Files.writeString(directory.resolve("data"), "original");
         ModuleCall<FileArguments> call = path("data", FileArguments.State.ABSENT, Optional.empty(), "");
         var killed = Rounds.run(host, file, call);
         Files.writeString(data, "half made");
@@ -351,7 +351,7 @@ class FilesHereTest {
 
     @Test
     void a_file_that_is_changed_and_then_removed_and_made_anew_comes_back_step_by_step() throws Exception {
-        Path there = Files.writeString(folder.resolve("app.conf"), "first\n");
+        Path there = Files.writeString(directory.resolve("app.conf"), "first\n");
         ModuleCall<FileArguments> gone = path("app.conf", FileArguments.State.ABSENT, Optional.empty(), "");
         List<Undo> done = new ArrayList<>();
         done.add(Rounds.run(host, copy, content("app.conf", "second\n", "0644")).undo());
@@ -368,7 +368,7 @@ class FilesHereTest {
 
     @Test
     void when_nobody_goes_back_any_more_nothing_that_was_kept_stays() throws Exception {
-        Files.writeString(folder.resolve("app.conf"), "first\n");
+        Files.writeString(directory.resolve("app.conf"), "first\n");
         ModuleCall<FileArguments> gone = path("app.conf", FileArguments.State.ABSENT, Optional.empty(), "");
         Rounds.run(host, copy, content("app.conf", "second\n", "0644"));
         Rounds.run(host, copy, content("app.conf", "third\n", "0644"));
@@ -383,7 +383,7 @@ class FilesHereTest {
 
     @Test
     void a_second_change_that_was_only_begun_leaves_what_the_first_one_kept() throws Exception {
-        Path there = Files.writeString(folder.resolve("app.conf"), "first\n");
+        Path there = Files.writeString(directory.resolve("app.conf"), "first\n");
         var second = Rounds.run(host, copy, content("app.conf", "second\n", "0644"));
         ModuleCall<CopyArguments> call = content("app.conf", "third\n", "0644");
         var state = Rounds.observe(host, copy, call);
@@ -395,9 +395,9 @@ class FilesHereTest {
 
     @Test
     void a_link_changes_in_one_step_and_back() throws Exception {
-        Path link = folder.resolve("current");
+        Path link = directory.resolve("current");
         var first = Rounds.run(host, file, path("current", FileArguments.State.LINK, Optional.of("v 1"), ""));
-        assertThat(first.acts().getFirst().description()).isEqualTo("link → v 1, " + ownership(folder));
+        assertThat(first.acts().getFirst().description()).isEqualTo("link → v 1, " + ownership(directory));
         var second = Rounds.run(host, file, path("current", FileArguments.State.LINK, Optional.of("v 2"), ""));
         assertThat(second.acts().getFirst().description()).isEqualTo("link v 1 → v 2");
         assertThat(second.acts().getFirst().details())
@@ -423,8 +423,8 @@ class FilesHereTest {
 
     @Test
     void a_file_of_the_host_is_copied_there_when_it_is_another_one() throws Exception {
-        Path source = folder.resolve("new app");
-        Path dest = Files.createDirectory(folder.resolve("bin")).resolve("new app");
+        Path source = directory.resolve("new app");
+        Path dest = Files.createDirectory(directory.resolve("bin")).resolve("new app");
         ModuleCall<CopyArguments> call = Arguments.call(
                 CopyArguments.class,
                 "{host_src: '%s', dest: '%s/', mode: '0755', validate: 'grep -q 7 %%s'}"
@@ -450,9 +450,9 @@ class FilesHereTest {
     @Test
     void a_copy_within_the_host_is_planned_on_what_earlier_tasks_make() throws Exception {
         ModuleCall<CopyArguments> call =
-                Arguments.call(CopyArguments.class, "{host_src: %s/a, dest: %s/b}".formatted(folder, folder));
-        Files.writeString(folder.resolve("a"), "same");
-        Files.writeString(folder.resolve("b"), "same");
+                Arguments.call(CopyArguments.class, "{host_src: %s/a, dest: %s/b}".formatted(directory, directory));
+        Files.writeString(directory.resolve("a"), "same");
+        Files.writeString(directory.resolve("b"), "same");
         assertThat(planned(copy, call, List.of())).isInstanceOf(Change.None.class);
         var first = (Change.Some<PathState>) Rounds.diff(host, copy, content("a", "new", "0644"));
         assertThat(planned(copy, call, new ArrayList<>(first.acts()))).isInstanceOf(Change.Some.class);
@@ -460,7 +460,7 @@ class FilesHereTest {
 
     @Test
     void a_link_takes_the_place_of_a_file_by_force_and_gives_it_back() throws Exception {
-        Path at = Files.writeString(folder.resolve("f"), "old");
+        Path at = Files.writeString(directory.resolve("f"), "old");
         assertThat(Rounds.diff(host, file, file("state: link, src: there"))).isInstanceOf(Change.Blocked.class);
         var round = Rounds.run(host, file, file("state: link, src: there, force: true, follow: false"));
         assertThat(Files.readSymbolicLink(at)).isEqualTo(Path.of("there"));
@@ -471,8 +471,8 @@ class FilesHereTest {
 
     @Test
     void a_link_is_looked_through_unless_the_task_says_otherwise() throws Exception {
-        Files.createDirectory(folder.resolve("d"));
-        Files.createSymbolicLink(folder.resolve("f"), Path.of("d"));
+        Files.createDirectory(directory.resolve("d"));
+        Files.createSymbolicLink(directory.resolve("f"), Path.of("d"));
         assertThat(Rounds.diff(host, file, file("state: directory"))).isInstanceOf(Change.None.class);
         assertThat(Rounds.diff(host, file, file("state: directory, follow: false")))
                 .isInstanceOf(Change.Blocked.class);
@@ -480,7 +480,7 @@ class FilesHereTest {
 
     @Test
     void rights_are_given_to_whatever_is_there() throws Exception {
-        Path at = Files.createDirectory(folder.resolve("f"));
+        Path at = Files.createDirectory(directory.resolve("f"));
         Files.createDirectory(at.resolve("in"));
         var round = Rounds.run(host, file, file("mode: '0700'"));
         assertThat(mode(at)).isEqualTo("rwx------");
@@ -493,15 +493,15 @@ class FilesHereTest {
     @Test
     void a_touched_file_is_made_once_and_keeps_what_it_holds() throws Exception {
         String touch = "state: touch, modification_time: preserve, access_time: preserve, mode: ";
-        Path at = folder.resolve("f");
+        Path at = directory.resolve("f");
         var made = Rounds.run(host, file, file(touch + "'0640'"));
         assertThat(at).isEmptyFile();
         assertThat(made.result().fields()).containsEntry("state", new Value.Text("file"));
         Files.writeString(at, "log");
         assertThat(Rounds.diff(host, file, file(touch + "'0640'"))).isInstanceOf(Change.None.class);
-        var rights = Rounds.run(host, file, file(touch + "'0600'"));
+        var privileges = Rounds.run(host, file, file(touch + "'0600'"));
         assertThat(mode(at)).isEqualTo("rw-------");
-        Rounds.undo(host, rights.undo());
+        Rounds.undo(host, privileges.undo());
         assertThat(mode(at)).isEqualTo("rw-r-----");
         assertThat(at).hasContent("log");
         Rounds.undo(host, made.undo());
@@ -511,23 +511,23 @@ class FilesHereTest {
 
     @Test
     void rights_hold_for_all_that_is_in_a_folder_and_come_back_one_by_one() throws Exception {
-        Files.createDirectories(folder.resolve("d/e"));
-        Path odd = Files.writeString(folder.resolve("d/e/odd\nname"), "");
+        Files.createDirectories(directory.resolve("d/e"));
+        Path odd = Files.writeString(directory.resolve("d/e/odd\nname"), "");
         Files.setPosixFilePermissions(odd, PosixFilePermissions.fromString("rw-rw-rw-"));
-        Files.setPosixFilePermissions(folder.resolve("d"), PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.setPosixFilePermissions(folder.resolve("d/e"), PosixFilePermissions.fromString("rwxrwxr-x"));
+        Files.setPosixFilePermissions(directory.resolve("d"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(directory.resolve("d/e"), PosixFilePermissions.fromString("rwxrwxr-x"));
         var round = Rounds.run(host, file, path("d", FileArguments.State.DIRECTORY, Optional.empty(), "0700", true));
         assertThat(round.acts().getFirst().description()).isEqualTo("0755 → 0700, 2 entries in it");
         assertThat(mode(odd)).isEqualTo("rwx------");
         Rounds.undo(host, round.undo());
         assertThat(mode(odd)).isEqualTo("rw-rw-rw-");
-        assertThat(mode(folder.resolve("d/e"))).isEqualTo("rwxrwxr-x");
-        assertThat(mode(folder.resolve("d"))).isEqualTo("rwxr-xr-x");
+        assertThat(mode(directory.resolve("d/e"))).isEqualTo("rwxrwxr-x");
+        assertThat(mode(directory.resolve("d"))).isEqualTo("rwxr-xr-x");
     }
 
     @Test
     void a_folder_loses_bits_that_chmod_alone_would_leave() throws Exception {
-        Path d = Files.createDirectory(folder.resolve("d"));
+        Path d = Files.createDirectory(directory.resolve("d"));
         new ProcessBuilder("chmod", "2755", d.toString()).start().waitFor();
         var round = Rounds.run(host, file, path("d", FileArguments.State.DIRECTORY, Optional.empty(), "0755"));
         assertThat(round.acts().getFirst().description()).isEqualTo("2755 → 0755");
@@ -562,7 +562,7 @@ class FilesHereTest {
 
     @Test
     void bytes_that_are_no_text_are_compared_and_not_shown() throws Exception {
-        Path there = folder.resolve("bin");
+        Path there = directory.resolve("bin");
         Files.write(there, new byte[] {0, 1, (byte) 0xff});
         var change = (Change.Some<PathState>) Rounds.diff(host, copy, content("bin", "text", "0644"));
         assertThat(change.acts().getFirst().difference()).isEmpty();
@@ -571,7 +571,7 @@ class FilesHereTest {
 
     @Test
     void a_private_key_is_not_shown_even_where_nobody_marked_it() throws Exception {
-        Files.writeString(folder.resolve("key"), "-----BEGIN PRIVATE KEY-----\nabc\n", StandardCharsets.UTF_8);
+        Files.writeString(directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\nabc\n", StandardCharsets.UTF_8);
         var change = (Change.Some<PathState>) Rounds.diff(host, copy, content("key", "new", "0600"));
         assertThat(change.toString()).doesNotContain("abc");
     }
@@ -584,7 +584,7 @@ class FilesHereTest {
             """;
         assertThat(copy.diff(seen(call, full, Map.of()), call))
                 .isEqualTo(new Change.Blocked<>(
-                        folder + " has 409.6 kB free, but " + folder + "/large needs 1 MB",
+                        directory + " has 409.6 kB free, but " + directory + "/large needs 1 MB",
                         "free up disk space and try again",
                         Change.Lifted.BY_PROGRAMS));
         assertThat(Rounds.diff(host, copy, call)).isInstanceOf(Change.Some.class);
@@ -633,16 +633,16 @@ class FilesHereTest {
         for (String release : List.of("releases/5", "releases/6")) {
             ModuleCall<FileArguments> made = path(release, FileArguments.State.DIRECTORY, Optional.empty(), "0755");
             ModuleCall<FileArguments> current = path("current", FileArguments.State.LINK, Optional.of(release), "");
-            ModuleCall<FileArguments> rights = path("current", FileArguments.State.DIRECTORY, Optional.empty(), "0700");
+            ModuleCall<FileArguments> privileges = path("current", FileArguments.State.DIRECTORY, Optional.empty(), "0700");
             List<Act> planned = new ArrayList<>();
             planned(file, made, planned);
             planned(file, current, planned);
             planned(copy, conf, planned);
-            planned(file, rights, planned);
+            planned(file, privileges, planned);
             List<Act> done = new ArrayList<>(Rounds.run(host, file, made).acts());
             done.addAll(Rounds.run(host, file, current).acts());
             done.addAll(Rounds.run(host, copy, conf).acts());
-            done.addAll(Rounds.run(host, file, rights).acts());
+            done.addAll(Rounds.run(host, file, privileges).acts());
             assertThat(planned).isEqualTo(done);
         }
         List<Act> back = new ArrayList<>();
@@ -656,8 +656,8 @@ class FilesHereTest {
 
     @Test
     void a_folder_made_by_one_name_is_there_by_its_other_name_too() throws Exception {
-        Files.createDirectory(folder.resolve("run"));
-        Files.createSymbolicLink(folder.resolve("old"), Path.of("run"));
+        Files.createDirectory(directory.resolve("run"));
+        Files.createSymbolicLink(directory.resolve("old"), Path.of("run"));
         List<Act> planned = new ArrayList<>();
         for (String name : List.of("old/a", "run/b")) {
             planned(file, path(name, FileArguments.State.DIRECTORY, Optional.empty(), "0755"), planned);

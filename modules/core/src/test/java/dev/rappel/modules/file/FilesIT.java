@@ -302,7 +302,7 @@ class FilesIT {
                         Optional.of("daemon"),
                         "0750",
                         false));
-        var rights = Rounds.run(
+        var privileges = Rounds.run(
                 root,
                 file,
                 path("/opt/app", FileArguments.State.DIRECTORY, Optional.empty(), Optional.of("ops"), "", true));
@@ -318,7 +318,7 @@ class FilesIT {
                 .contains("./app/v2/deep ops:daemon 750")
                 .contains("current' -> 'v2'")
                 .doesNotContain("./app/v1");
-        for (var round : List.of(removal, link, rights, folders)) {
+        for (var round : List.of(removal, link, privileges, folders)) {
             Rounds.undo(root, round.undo());
         }
         assertThat(out(listing)).isEqualTo(before);

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code stat} on a real file system. */
 class StatHereTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private Map<String, Value> stat(String yaml) throws Exception {
         StatModule module = new StatModule();
-        var call = Arguments.call(StatArguments.class, "{path: " + folder.toRealPath() + "/" + yaml + "}");
+        var call = Arguments.call(StatArguments.class, "{path: " + directory.toRealPath() + "/" + yaml + "}");
         var state = Rounds.observe(new LocalHost(), module, call);
         Value.MapValue result = module.result(state, call);
         return ((Value.MapValue) Objects.requireNonNull(result.fields().get("stat"))).fields();
@@ -34,9 +34,9 @@ class StatHereTest {
 
     @Test
     void a_file_is_told_of_and_a_link_too() throws Exception {
-        Path file = Files.writeString(folder.resolve("a b"), "text");
+        Path file = Files.writeString(directory.resolve("a b"), "text");
         Files.setLastModifiedTime(file, FileTime.fromMillis(86_400_000));
-        Files.createSymbolicLink(folder.resolve("link"), Path.of("a b"));
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("a b"));
         assertThat(stat("a b"))
                 .containsEntry("isreg", new Value.Bool(true))
                 .containsEntry("size", new Value.Int(4))
@@ -58,8 +58,8 @@ class StatHereTest {
 
     @Test
     void a_hash_may_be_of_another_kind() throws Exception {
-        Files.writeString(folder.resolve("f"), "text");
-        Files.createSymbolicLink(folder.resolve("link"), Path.of("f"));
+        Files.writeString(directory.resolve("f"), "text");
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("f"));
         Value md5 = new Value.Text("1cb251ec0d568de6a929b520c4aed8d1");
         assertThat(stat("f, checksum_algorithm: md5")).containsEntry("checksum", md5);
         assertThat(stat("link, follow: true, checksum_algorithm: md5")).containsEntry("checksum", md5);
@@ -69,7 +69,7 @@ class StatHereTest {
     @Test
     void a_socket_is_told_from_other_things() throws Exception {
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            server.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+            server.bind(UnixDomainSocketAddress.of(directory.resolve("s")));
             assertThat(stat("s"))
                     .containsEntry("issock", new Value.Bool(true))
                     .containsEntry("isfifo", new Value.Bool(false))
@@ -80,7 +80,7 @@ class StatHereTest {
     @Test
     void of_a_missing_path_only_that_is_told() throws Exception {
         assertThat(stat("no")).containsOnlyKeys("exists", "path");
-        Files.createSymbolicLink(folder.resolve("link"), Path.of("no"));
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("no"));
         assertThat(stat("link, follow: true")).containsEntry("islnk", new Value.Bool(true));
     }
 }

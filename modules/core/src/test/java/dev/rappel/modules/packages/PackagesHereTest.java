@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The script for packages, with tools of the test's own that only take notes. */
 class PackagesHereTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final PackageModule packages = new PackageModule();
 
@@ -42,9 +42,9 @@ class PackagesHereTest {
         @Override
         public ScriptResult run(Script script) throws InterruptedException {
             SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
-            environment.put("PATH", new Value.Text(folder.resolve("bin") + ":/usr/bin:/bin"));
+            environment.put("PATH", new Value.Text(directory.resolve("bin") + ":/usr/bin:/bin"));
             return super.run(new Script(
-                    script.text().replace("/var/lib/", folder + "/").replace("/var/cache/", folder + "/"),
+                    script.text().replace("/var/lib/", directory + "/").replace("/var/cache/", directory + "/"),
                     script.parameters(),
                     environment,
                     script.deadline()));
@@ -53,9 +53,9 @@ class PackagesHereTest {
 
     @BeforeEach
     void debian() throws Exception {
-        Files.createDirectories(folder.resolve("dpkg"));
-        Files.writeString(folder.resolve("dpkg/status"), "");
-        Files.createDirectories(folder.resolve("apt/lists/partial"));
+        Files.createDirectories(directory.resolve("dpkg"));
+        Files.writeString(directory.resolve("dpkg/status"), "");
+        Files.createDirectories(directory.resolve("apt/lists/partial"));
         tool("id", "echo 0");
         tool("apt-cache", "");
         tool("dpkg-query", "cat HERE/state 2>/dev/null");
@@ -71,16 +71,16 @@ class PackagesHereTest {
     }
 
     private void tool(String name, String text) throws Exception {
-        Path file = folder.resolve("bin").resolve(name);
+        Path file = directory.resolve("bin").resolve(name);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "#!/bin/sh\n" + text.replace("HERE", folder.toString()) + "\n");
+        Files.writeString(file, "#!/bin/sh\n" + text.replace("HERE", directory.toString()) + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     private void age(Duration age) throws Exception {
         FileTime then = FileTime.from(Instant.now().minus(age));
-        Files.setLastModifiedTime(folder.resolve("apt/lists/partial"), then);
-        Files.setLastModifiedTime(folder.resolve("apt/lists"), then);
+        Files.setLastModifiedTime(directory.resolve("apt/lists/partial"), then);
+        Files.setLastModifiedTime(directory.resolve("apt/lists"), then);
     }
 
     private static ModuleCall<PackageArguments> call(String yaml) {
@@ -88,7 +88,7 @@ class PackagesHereTest {
     }
 
     private List<String> asked() throws Exception {
-        return Files.readAllLines(folder.resolve("asked"));
+        return Files.readAllLines(directory.resolve("asked"));
     }
 
     @Test
@@ -120,7 +120,7 @@ class PackagesHereTest {
 
     @Test
     void configuration_that_a_removed_package_has_left_is_purged() throws Exception {
-        Files.writeString(folder.resolve("state"), "config-files");
+        Files.writeString(directory.resolve("state"), "config-files");
         assertThat(Rounds.diff(host, packages, call("{name: [tool], state: absent}")))
                 .isInstanceOf(Change.None.class);
 
@@ -142,7 +142,7 @@ class PackagesHereTest {
 
     @Test
     void other_tools_than_apt_are_told_to_ask_the_sources_too() throws Exception {
-        Files.delete(folder.resolve("dpkg/status"));
+        Files.delete(directory.resolve("dpkg/status"));
         tool("dnf", "echo \"$*\" >> HERE/asked");
         Rounds.run(host, packages, call("{name: [], update_cache: true}"));
         assertThat(asked()).containsExactly("-q --refresh makecache");
@@ -193,7 +193,7 @@ class PackagesHereTest {
 
     @Test
     void an_upgrade_by_dnf_declares_the_active_units_of_the_package() throws Exception {
-        Files.delete(folder.resolve("dpkg/status"));
+        Files.delete(directory.resolve("dpkg/status"));
         tool("rpm", "if [ \"$1\" = -ql ]; then " + SHIPPED_FILES + "; else echo rpm tool 1.0-1; fi");
         tool("dnf", "printf 'Upgrading:\\n tool noarch 2.0-1 lab 1 k\\n'");
         assertThat(plannedWithActiveUnits("{name: ['*'], state: latest}").effects(Disruption.class))
@@ -207,7 +207,7 @@ class PackagesHereTest {
                 "   replacing next noarch 1.0-1 lab 1.0 KiB\n   replacing tool-1.x noarch 0:1.0-1.el9 lab 1.0 KiB"
             })
     void a_package_that_dnf_obsoletes_is_removed_and_its_units_stop(String replacing) throws Exception {
-        Files.delete(folder.resolve("dpkg/status"));
+        Files.delete(directory.resolve("dpkg/status"));
         tool("rpm", "case \"$*\" in '-ql tool-1.x') " + SHIPPED_FILES + " ;; *) echo rpm next 1.0-1 ;; esac");
         tool("dnf", "printf 'Upgrading:\\n next noarch 2.0-1 lab 1 k\\n" + replacing + "\\n'");
 
@@ -225,7 +225,7 @@ class PackagesHereTest {
 
     @Test
     void a_transaction_that_yum_3_declines_is_a_plan() throws Exception {
-        Files.delete(folder.resolve("dpkg/status"));
+        Files.delete(directory.resolve("dpkg/status"));
         tool("rpm", "exit 1");
         tool("yum", "printf 'Installing:\\n tool noarch 2.0-1 lab 1 k\\nExiting on user Command\\n'; exit 1");
         assertThat(plannedWithActiveUnits("{name: [tool]}").description()).isEqualTo("tool 2.0-1");
@@ -233,7 +233,7 @@ class PackagesHereTest {
 
     @Test
     void the_error_of_a_skipped_repository_neither_fails_the_plan_nor_hides_another() throws Exception {
-        Files.delete(folder.resolve("dpkg/status"));
+        Files.delete(directory.resolve("dpkg/status"));
         tool("rpm", "[ \"$3\" = installed ]");
         tool("dnf", """
             echo "Error: Failed to download metadata for repo 'extra'" >&2

@@ -215,8 +215,8 @@ class WaitForHereTest {
             Failure wrong = fails(port(port, WaitForArguments.State.STARTED, "^SSH", 1));
             assertThat(wrong.why()).contains("sent \"220 mail\"", "no further data");
         }
-        try (ServerSocket silent = listen(0)) {
-            Failure failure = fails(port(silent.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
+        try (ServerSocket unresponsive = listen(0)) {
+            Failure failure = fails(port(unresponsive.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
             assertThat(failure.why()).contains("accepts connections", "sends no data");
         }
     }

@@ -103,9 +103,9 @@ final class UnitActsTest {
     void a_program_is_another_one_once_a_link_on_the_way_to_it_leads_elsewhere() {
         UnitState runs = unit("active", "enabled", false);
         Act link = Act.quiet(Act.Kind.CHANGE, "/opt", "").having(List.of(new PlannedLink("/opt", "/b")));
-        Act rights = Act.quiet(Act.Kind.CHANGE, "/opt", "0755 → 0700");
+        Act privileges = Act.quiet(Act.Kind.CHANGE, "/opt", "0755 → 0700");
         assertThat(module.predict(runs, RUNS, List.of(link)).differs()).isTrue();
-        assertThat(module.predict(runs, RUNS, List.of(rights)).differs()).isFalse();
+        assertThat(module.predict(runs, RUNS, List.of(privileges)).differs()).isFalse();
     }
 
     @Test

@@ -47,7 +47,7 @@ class UnitsHereTest {
         """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SystemdModule systemd = new SystemdModule(SystemdSpec.SYSTEMD);
     private String first = "";
@@ -57,15 +57,15 @@ class UnitsHereTest {
         @Override
         public ScriptResult run(Script script) throws InterruptedException {
             return super.run(new Script(
-                    SYSTEMCTL.replace("HERE", folder.toString())
+                    SYSTEMCTL.replace("HERE", directory.toString())
                             + first
                             + script.text()
-                                    .replace("/etc/systemd/system", folder.toString())
+                                    .replace("/etc/systemd/system", directory.toString())
                                     .replace(
-                                            "/run/rappel", folder.resolve("run").toString())
+                                            "/run/rappel", directory.resolve("run").toString())
                                     .replace(
                                             "/var/lib/rappel",
-                                            folder.resolve("notes").toString()),
+                                            directory.resolve("notes").toString()),
                     script.parameters(),
                     script.environment(),
                     script.deadline()));
@@ -74,7 +74,7 @@ class UnitsHereTest {
 
     @BeforeEach
     void nothing_was_asked() throws IOException {
-        Files.writeString(folder.resolve("asked"), "");
+        Files.writeString(directory.resolve("asked"), "");
     }
 
     private static ModuleCall<SystemdArguments> call(
@@ -109,7 +109,7 @@ class UnitsHereTest {
 
     @Test
     void a_drop_in_that_only_its_owner_reads_stays_so_when_it_is_changed() throws Exception {
-        Path file = folder.resolve("app.service.d/10-a.conf");
+        Path file = directory.resolve("app.service.d/10-a.conf");
         assertThat(dropIn("[Service]\n").ok()).isTrue();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-r--r--");
@@ -122,7 +122,7 @@ class UnitsHereTest {
 
     @Test
     void where_the_disk_is_full_a_drop_in_stays_and_its_way_back_needs_no_room() throws Exception {
-        Path file = folder.resolve("app.service.d/10-a.conf");
+        Path file = directory.resolve("app.service.d/10-a.conf");
         assertThat(dropIn("old\n").ok()).isTrue();
         first = "printf() { echo 'No space left on device' >&2; return 1; }\n";
         assertThat(dropIn("new\n").ok()).isFalse();
@@ -141,12 +141,12 @@ class UnitsHereTest {
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         UnitState unit = unit(before, Map.of());
         Undo back = systemd.undo(unit, start, change(unit, start));
-        Files.writeString(folder.resolve("show"), "LoadState=not-found\nActiveState=inactive\n");
+        Files.writeString(directory.resolve("show"), "LoadState=not-found\nActiveState=inactive\n");
         Rounds.undo(host, back);
-        assertThat(folder.resolve("asked")).hasContent("daemon-reload");
-        Files.writeString(folder.resolve("show"), "LoadState=not-found\nActiveState=active\n");
+        assertThat(directory.resolve("asked")).hasContent("daemon-reload");
+        Files.writeString(directory.resolve("show"), "LoadState=not-found\nActiveState=active\n");
         Rounds.undo(host, back);
-        assertThat(folder.resolve("asked"))
+        assertThat(directory.resolve("asked"))
                 .hasContent("daemon-reload\ndaemon-reload\nstop -- app.service\nreset-failed -- app.service");
     }
 
@@ -157,12 +157,12 @@ class UnitsHereTest {
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         UnitState unit = unit(before, Map.of());
         Undo back = systemd.undo(unit, start, change(unit, start));
-        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5a\n");
+        Files.writeString(directory.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5a\n");
         Rounds.undo(host, back);
-        assertThat(folder.resolve("asked")).hasContent("daemon-reload");
-        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5b\n");
+        assertThat(directory.resolve("asked")).hasContent("daemon-reload");
+        Files.writeString(directory.resolve("show"), "LoadState=loaded\nActiveState=active\nInvocationID=5b\n");
         Rounds.undo(host, back);
-        assertThat(folder.resolve("asked"))
+        assertThat(directory.resolve("asked"))
                 .hasContent(
                         "daemon-reload\ndaemon-reload\nreset-failed -- app.service\n--no-block restart -- app.service");
     }
@@ -178,23 +178,23 @@ class UnitsHereTest {
                 Map.of());
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
-        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=inactive\nInvocationID=5a\n");
+        Files.writeString(directory.resolve("show"), "LoadState=loaded\nActiveState=inactive\nInvocationID=5a\n");
         Rounds.undo(host, systemd.undo(unit, start, change(unit, start)));
-        assertThat(folder.resolve("asked")).hasContent("daemon-reload");
+        assertThat(directory.resolve("asked")).hasContent("daemon-reload");
     }
 
     @Test
     void one_that_systemd_is_still_trying_may_be_started_once_more() throws Exception {
-        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=activating\n");
+        Files.writeString(directory.resolve("show"), "LoadState=loaded\nActiveState=activating\n");
         ScriptResult reply = host.run(Script.of(
                 UnitScripts.ENQUEUE_JOB,
                 Duration.ofSeconds(20),
                 new Value.Text("app.service"),
                 new Value.Text("start")));
         assertThat(reply.ok()).isTrue();
-        assertThat(folder.resolve("asked")).hasContent("reset-failed -- app.service\n--no-block start -- app.service");
+        assertThat(directory.resolve("asked")).hasContent("reset-failed -- app.service\n--no-block start -- app.service");
         nothing_was_asked();
-        Files.writeString(folder.resolve("show"), "LoadState=loaded\nActiveState=activating\nSubState=auto-restart\n");
+        Files.writeString(directory.resolve("show"), "LoadState=loaded\nActiveState=activating\nSubState=auto-restart\n");
         assertThat(host.run(Script.of(
                                 UnitScripts.ENQUEUE_JOB,
                                 Duration.ofSeconds(20),
@@ -202,14 +202,14 @@ class UnitsHereTest {
                                 new Value.Text("start")))
                         .ok())
                 .isTrue();
-        assertThat(folder.resolve("asked"))
+        assertThat(directory.resolve("asked"))
                 .hasContent("reset-failed -- app.service\n--no-block restart -- app.service");
     }
 
     @Test
     void links_come_back_whatever_systemctl_did_to_them_and_others_stay() throws Exception {
-        Path wants = Files.createDirectory(folder.resolve("multi-user.target.wants"));
-        Path linked = Files.createSymbolicLink(folder.resolve("app.service"), Path.of("/opt/app"));
+        Path wants = Files.createDirectory(directory.resolve("multi-user.target.wants"));
+        Path linked = Files.createSymbolicLink(directory.resolve("app.service"), Path.of("/opt/app"));
         Path friend = Files.createSymbolicLink(wants.resolve("friend"), Path.of("/opt/friend"));
         ModuleCall<SystemdArguments> disabled = call(Optional.empty(), Optional.of(false), Map.of());
         UnitState unit = unit(Map.of("LoadState", "loaded", "UnitFileState", "enabled"), Map.of());
@@ -220,9 +220,9 @@ class UnitsHereTest {
               rm HERE/app.service HERE/multi-user.target.wants/friend
               ln -s /opt/more HERE/more
             }
-            """.replace("HERE", folder.toString());
+            """.replace("HERE", directory.toString());
         systemd.act(host, disabled, change.acts().getFirst());
-        Path later = Files.createSymbolicLink(folder.resolve("later"), Path.of("/opt/later"));
+        Path later = Files.createSymbolicLink(directory.resolve("later"), Path.of("/opt/later"));
         var undo = (Undo.Steps) systemd.undo(unit, disabled, change);
         for (int twice = 0; twice < 2; twice++) {
             for (Step step : undo.steps()) {
@@ -230,7 +230,7 @@ class UnitsHereTest {
             }
             assertThat(Files.readSymbolicLink(linked)).isEqualTo(Path.of("/opt/app"));
             assertThat(Files.readSymbolicLink(friend)).isEqualTo(Path.of("/opt/friend"));
-            assertThat(folder.resolve("more")).doesNotExist();
+            assertThat(directory.resolve("more")).doesNotExist();
             assertThat(Files.isSymbolicLink(later)).isTrue();
         }
     }
@@ -254,15 +254,15 @@ class UnitsHereTest {
 
     @Test
     void what_changes_behind_links_changes_the_files_that_a_unit_names() throws Exception {
-        Path units = Files.createDirectories(folder.resolve("systemd/system"));
-        Path real = Files.createDirectories(folder.resolve("app/5"));
+        Path units = Files.createDirectories(directory.resolve("systemd/system"));
+        Path real = Files.createDirectories(directory.resolve("app/5"));
         Files.writeString(real.resolve("app.service"), "[Service]\n");
         Files.writeString(real.resolve("site"), "port 1\n");
-        Files.createSymbolicLink(folder.resolve("app/current"), Path.of("5"));
+        Files.createSymbolicLink(directory.resolve("app/current"), Path.of("5"));
         Path unit = Files.createSymbolicLink(units.resolve("app.service"), Path.of("../../app/current/app.service"));
-        Path site = Files.createSymbolicLink(folder.resolve("site"), folder.resolve("app/current/site"));
+        Path site = Files.createSymbolicLink(directory.resolve("site"), directory.resolve("app/current/site"));
         Files.writeString(
-                folder.resolve("show"),
+                directory.resolve("show"),
                 "LoadState=loaded\nActiveState=active\nActiveEnterTimestampMonotonic=9000000000000000\nFragmentPath="
                         + unit
                         + "\n");
@@ -271,7 +271,7 @@ class UnitsHereTest {
         assertThat(seen.differs()).isFalse();
         assertThat(after(seen, call, real.resolve("site")).differs()).isTrue();
         assertThat(after(seen, call, real.resolve("other")).differs()).isFalse();
-        assertThat(after(seen, call, folder.resolve("app/current"), new PlannedLink("current", "6"))
+        assertThat(after(seen, call, directory.resolve("app/current"), new PlannedLink("current", "6"))
                         .differs())
                 .isTrue();
         assertThat(after(seen, call, real.resolve("app.service")).get("NeedDaemonReload"))
@@ -280,18 +280,18 @@ class UnitsHereTest {
 
     @Test
     void a_link_that_leads_to_another_version_since_the_start_is_newer() throws Exception {
-        Path old = Files.createDirectories(folder.resolve("app-1/bin"));
-        Path fresh = Files.createDirectories(folder.resolve("app-2/bin"));
+        Path old = Files.createDirectories(directory.resolve("app-1/bin"));
+        Path fresh = Files.createDirectories(directory.resolve("app-2/bin"));
         for (Path bin : List.of(old, fresh)) {
             Files.writeString(bin.resolve("app"), bin.toString());
         }
-        Path stable = Files.createSymbolicLink(folder.resolve("stable"), Path.of("app-1"));
-        Path current = Files.createSymbolicLink(folder.resolve("current"), stable);
+        Path stable = Files.createSymbolicLink(directory.resolve("stable"), Path.of("app-1"));
+        Path current = Files.createSymbolicLink(directory.resolve("current"), stable);
         TimeUnit.MILLISECONDS.sleep(100);
         Process service = new ProcessBuilder("sleep", "100").start();
         try {
             Files.writeString(
-                    folder.resolve("show"), "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
+                    directory.resolve("show"), "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
             ModuleCall<SystemdArguments> call = reading(current.resolve("bin/app"));
             assertThat(Rounds.observe(host, systemd, call).differs()).isFalse();
             TimeUnit.MILLISECONDS.sleep(100);
@@ -313,9 +313,9 @@ class UnitsHereTest {
               show*) cat HERE/show ;;
               esac
             }
-            """.replace("HERE", folder.toString());
+            """.replace("HERE", directory.toString());
         Files.writeString(
-                folder.resolve("show"), "LoadState=loaded\nActiveState=active\nConsistsOf=db@1.service db@2.service\n");
+                directory.resolve("show"), "LoadState=loaded\nActiveState=active\nConsistsOf=db@1.service db@2.service\n");
         String dependents = """
             Id=db@1.service
             ActiveState=failed
@@ -325,7 +325,7 @@ class UnitsHereTest {
             ActiveState=active
             StateChangeTimestampMonotonic=2
             """;
-        Files.writeString(folder.resolve("dependents"), dependents);
+        Files.writeString(directory.resolve("dependents"), dependents);
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         Act act = change(unit(Map.of("LoadState", "loaded", "ActiveState", "inactive"), Map.of()), start)
@@ -338,16 +338,16 @@ class UnitsHereTest {
         dependents = dependents.replace(
                 "active\nStateChangeTimestampMonotonic=2", "failed\nStateChangeTimestampMonotonic=3");
         // It did not stop cleanly, and waits for its turn to be started again.
-        Files.writeString(folder.resolve("dependents"), dependents + "Job=7\n");
+        Files.writeString(directory.resolve("dependents"), dependents + "Job=7\n");
         UnitWatch.until(host, start.args(), "active", Countdown.stopwatch());
-        Files.writeString(folder.resolve("dependents"), dependents);
+        Files.writeString(directory.resolve("dependents"), dependents);
         assertThatThrownBy(() -> UnitWatch.until(host, start.args(), "active", Countdown.stopwatch()))
                 .hasMessageStartingWith("db@2.service failed when app.service was started");
     }
 
     @Test
     void a_unit_that_had_failed_before_the_one_it_belongs_to_came_up_may_be_mended() throws Exception {
-        Files.writeString(folder.resolve("show"), """
+        Files.writeString(directory.resolve("show"), """
             Id=db@1.service
             LoadState=loaded
             ActiveState=active
@@ -355,7 +355,7 @@ class UnitsHereTest {
             ConsistsOf=db@1.service
             """);
         Files.writeString(
-                folder.resolve("dependents"),
+                directory.resolve("dependents"),
                 "Id=db@1.service\nActiveState=failed\nStateChangeTimestampMonotonic=10\n");
         first = """
             systemctl() {
@@ -364,7 +364,7 @@ class UnitsHereTest {
               show*) cat HERE/show ;;
               esac
             }
-            """.replace("HERE", folder.toString());
+            """.replace("HERE", directory.toString());
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         assertThat(Rounds.observe(host, systemd, start).get("fallen")).isEmpty();
@@ -375,9 +375,9 @@ class UnitsHereTest {
         ModuleCall<SystemdArguments> start =
                 call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
         Files.writeString(
-                folder.resolve("show"), "LoadState=loaded\nActiveState=inactive\nTriggeredBy=app.socket app.path\n");
+                directory.resolve("show"), "LoadState=loaded\nActiveState=inactive\nTriggeredBy=app.socket app.path\n");
         first = "systemctl() { case $1 in show) cat %s/show ;; is-active) [ $# = 5 ] ;; esac; }\n";
-        first = first.formatted(folder);
+        first = first.formatted(directory);
         assertThat(Rounds.observe(host, systemd, start).get("TriggeredBy")).isNotEmpty();
         first = first.replace("[ $# = 5 ]", "return 3");
         assertThat(Rounds.observe(host, systemd, start).get("TriggeredBy")).isEmpty();
@@ -390,13 +390,13 @@ class UnitsHereTest {
             """;
         Process service = new ProcessBuilder("sleep", "100").start();
         try {
-            Path own = Files.writeString(folder.resolve("own"), "changed since");
+            Path own = Files.writeString(directory.resolve("own"), "changed since");
             FileTime later = FileTime.from(Instant.now().plusMillis(200));
             while (Files.getLastModifiedTime(own).compareTo(later) < 0) {
                 Files.writeString(own, "changed since");
             }
             Files.writeString(
-                    folder.resolve("show"), "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
+                    directory.resolve("show"), "LoadState=loaded\nActiveState=active\nMainPID=" + service.pid() + "\n");
             var look = (ObservationMethod.Scripted<UnitState>) systemd.observe(reading(own));
             ScriptResult said = host.run(look.script());
             assertThat(said.out()).containsPattern("now=.*\\.[0-9]{9}\n");

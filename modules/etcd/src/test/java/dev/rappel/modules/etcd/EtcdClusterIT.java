@@ -86,7 +86,7 @@ final class EtcdClusterIT {
     @Order(1)
     void every_member_is_found_on_its_host_by_its_own_configuration() throws Exception {
         ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
-        assertThat(state.silent()).isEmpty();
+        assertThat(state.unresponsive()).isEmpty();
         assertThat(ClusterHealthCheck.findings(state)).isEmpty();
         assertThat(state.listed()).hasSize(3);
         assertThat(state.leader()).isPresent();

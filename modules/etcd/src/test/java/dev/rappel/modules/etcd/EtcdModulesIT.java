@@ -111,13 +111,13 @@ final class EtcdModulesIT {
 
     @Test
     @Order(2)
-    void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path folder) throws Exception {
+    void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path directory) throws Exception {
         SnapshotArguments args = new SnapshotArguments(
-                folder.resolve("kept"), 1, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
+                directory.resolve("kept"), 1, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
         assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
         Thread.sleep(1100); // file names have seconds
         assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
-        try (var files = Files.list(folder.resolve("kept"))) {
+        try (var files = Files.list(directory.resolve("kept"))) {
             assertThat(files.toList())
                     .hasSize(2)
                     .filteredOn(f -> f.toString().endsWith(".db"))
@@ -193,7 +193,7 @@ final class EtcdModulesIT {
 
     @Test
     @Order(7)
-    void snapshot_and_verify_fail_while_the_data_of_one_member_differs(@TempDir Path folder) throws Exception {
+    void snapshot_and_verify_fail_while_the_data_of_one_member_differs(@TempDir Path directory) throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
             rpc.put("honey", "as sweet as ever", EtcdClient.CALL_TIMEOUT);
         }
@@ -203,10 +203,10 @@ final class EtcdModulesIT {
                         + " && sed -i 's/as sweet as ever/as sour as never/' \"$(find /var/lib/etcd -name db)\""
                         + " && systemctl start etcd");
         SnapshotArguments args = new SnapshotArguments(
-                folder.resolve("kept"), 0, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
+                directory.resolve("kept"), 0, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
         assertThatThrownBy(() -> converge(new SnapshotModule(), first(), args))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
-        assertThat(folder.resolve("kept")).doesNotExist();
+        assertThat(directory.resolve("kept")).doesNotExist();
         assertThatThrownBy(() -> converge(new VerifyModule(), first(), verify("3.7.1")))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
     }

@@ -99,7 +99,7 @@ public final class Trace34 {
             }
         });
         if (status.isEmpty()) {
-            return new MemberReport.Silent(
+            return new MemberReport.Unresponsive(
                     host, MemberReason.NOT_RUNNING, "etcd is not running on " + host, "check: systemctl status etcd");
         }
         return new MemberReport.Answered(

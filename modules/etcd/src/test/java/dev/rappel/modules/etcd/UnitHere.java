@@ -19,27 +19,27 @@ import java.util.Map;
  * 219 does.
  */
 public final class UnitHere extends LocalHost implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final Process process;
     private final double began;
     private long main;
     private Path start;
-    private String programs = "";
+    private String binaries = "";
 
     /**
      * Starts the process.
      *
-     * @param folder where its program is put, and what its relative paths are relative to
+     * @param directory where its program is put, and what its relative paths are relative to
      */
-    public UnitHere(Path folder, Map<String, String> environment, String... flags) throws IOException {
-        this.folder = folder;
-        Path program = folder.resolve("bin/etcd");
+    public UnitHere(Path directory, Map<String, String> environment, String... flags) throws IOException {
+        this.directory = directory;
+        Path program = directory.resolve("bin/etcd");
         start = program;
         Files.createDirectories(program.getParent());
         Files.copy(Path.of("/bin/sh").toRealPath(), program);
         List<String> command = new ArrayList<>(List.of(program.toString(), "-c", "read _"));
         command.addAll(List.of(flags));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
         began = Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0]);
@@ -54,7 +54,7 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
         lines.add("MainPID=" + main);
         lines.add("ExecMainStartTimestampMonotonic=" + (long) (began * 1e6));
         lines.add("ExecStart={ path=" + start + " ; argv[]=" + start + " }");
-        Files.write(folder.resolve("show"), lines);
+        Files.write(directory.resolve("show"), lines);
     }
 
     /** From now on the unit's first process is another one, and these are all that it has. */
@@ -64,8 +64,8 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
         for (Process other : others) {
             all.append(other.pid()).append('\n');
         }
-        Files.writeString(folder.resolve("cgroup.procs"), all);
-        reportProgress("LoadState=loaded", "ActiveState=active", "ControlGroup=/../../.." + folder);
+        Files.writeString(directory.resolve("cgroup.procs"), all);
+        reportProgress("LoadState=loaded", "ActiveState=active", "ControlGroup=/../../.." + directory);
     }
 
     /** From now on this is what the unit starts, whatever runs. */
@@ -75,8 +75,8 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
     }
 
     /** From now on shell functions stand for programs of this machine. */
-    public void programs(String functions) {
-        programs = functions;
+    public void binaries(String functions) {
+        binaries = functions;
     }
 
     public Process process() {
@@ -98,7 +98,7 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
                   *) cat '%1$s/show' ;;
                   esac
                 }
-                """.formatted(folder) + programs + "\n" + script.text(),
+                """.formatted(directory) + binaries + "\n" + script.text(),
                 script.parameters(),
                 script.environment(),
                 script.deadline()));

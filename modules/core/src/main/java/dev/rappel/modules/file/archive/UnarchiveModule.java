@@ -95,7 +95,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                 args.group().orElse(""),
                                 UnpackedOwnership.query(archive)),
                         archive.names())));
-        return seen.folder().isPresent() && seen.metadataMatches(args)
+        return seen.directory().isPresent() && seen.metadataMatches(args)
                 ? seen.comparedTo(host.run(args.script(ArchiveScripts.SUM, directory, archive.files())))
                 : seen;
     }
@@ -116,11 +116,11 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                 .toList();
         Optional<String> inheritedGroup = made.stream()
                 .filter(effect -> effect.path().equals(directory))
-                .map(FileEffect.DirectoryCreated::rights)
+                .map(FileEffect.DirectoryCreated::permissions)
                 .filter(NearestParent::isSetgid)
                 .map(PathEntry.Owned::group)
                 .findFirst();
-        UnpackedState state = observed.folder().isEmpty() && !made.isEmpty()
+        UnpackedState state = observed.directory().isEmpty() && !made.isEmpty()
                 ? new UnpackedState(
                         observed.archive(),
                         Optional.of(directory),
@@ -188,7 +188,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                 description,
                                 steps(state, call).toArray(Step[]::new))
                         .having(List.of(new FileEffect.Unpacked(
-                                state.folder().orElseThrow(), Set.copyOf(state.unpackedNames()))))),
+                                state.directory().orElseThrow(), Set.copyOf(state.unpackedNames()))))),
                 state.unpacked(),
                 Set.of());
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The state of an archive's destination directory.
  *
  * @param archive the expected entries; none if there is nothing to extract
- * @param folder the canonical path of the directory; empty if it does not exist
+ * @param directory the canonical path of the directory; empty if it does not exist
  * @param writable whether the task's user may create entries in it
  * @param there the existing entries among the archive's names and their ancestors
  * @param same whether the files' contents match the archive
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 record UnpackedState(
         ArchiveListing archive,
-        Optional<HostPath> folder,
+        Optional<HostPath> directory,
         boolean writable,
         Map<String, Present> there,
         boolean same,
@@ -60,9 +60,9 @@ record UnpackedState(
      * @param changed the modification time
      * @param owned whether it has the requested owner and group
      * @param target the target, if it is a link
-     * @param isFolder whether it is a directory or a link to one
+     * @param isDirectory whether it is a directory or a link to one
      */
-    record Present(int mode, String changed, boolean owned, long size, Optional<String> target, boolean isFolder) {}
+    record Present(int mode, String changed, boolean owned, long size, Optional<String> target, boolean isDirectory) {}
 
     /** Parses the output of {@link ArchiveScripts#INSPECT}. */
     static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
@@ -127,22 +127,22 @@ record UnpackedState(
     /** Returns this state updated with the output of {@link ArchiveScripts#SUM}. */
     UnpackedState comparedTo(ScriptResult sum) {
         boolean equal = sum.ok() && sum.out().startsWith(archive.sha256());
-        return new UnpackedState(archive, folder, writable, there, equal, later, ownership);
+        return new UnpackedState(archive, directory, writable, there, equal, later, ownership);
     }
 
     /** Returns the state after extraction. */
     UnpackedState unpacked() {
-        return new UnpackedState(archive, folder, true, there, true, false, ownership);
+        return new UnpackedState(archive, directory, true, there, true, false, ownership);
     }
 
     /** Returns this state marked as dependent on earlier tasks. */
     UnpackedState decidedLater() {
-        return new UnpackedState(archive, folder, writable, there, false, true, ownership);
+        return new UnpackedState(archive, directory, writable, there, false, true, ownership);
     }
 
     /** The host paths of all archive entries. */
     Stream<HostPath> paths() {
-        return folder.stream().flatMap(at -> archive.names().stream().map(at::in));
+        return directory.stream().flatMap(at -> archive.names().stream().map(at::in));
     }
 
     /** Whether every entry exists with the expected type, size and permissions. */
@@ -156,7 +156,7 @@ record UnpackedState(
             return false;
         }
         return switch (entry.type()) {
-            case 'd' -> found.isFolder;
+            case 'd' -> found.isDirectory;
             case 'l' -> found.target.equals(Optional.of(entry.target()));
             case '-' ->
                 found.owned && (found.mode & TYPE) == FILE && found.size == entry.size() && hasMode(found, entry, args);
@@ -203,7 +203,7 @@ record UnpackedState(
         if (later) {
             return Optional.of(FileOwnership.unpredictable(args.directory()));
         }
-        if (folder.isEmpty()) {
+        if (directory.isEmpty()) {
             return Optional.of(new FileOwnership.Obstacle(
                     "no such directory: " + args.dest(),
                     "create it first: `file: {path: " + args.dest() + ", state: directory}`",
@@ -225,16 +225,16 @@ record UnpackedState(
         return Optional.empty();
     }
 
-    private Optional<String> conflict(String name, Present found, boolean isFolder) {
-        if (isFolder != found.isFolder && (isFolder || found.target.isEmpty())) {
+    private Optional<String> conflict(String name, Present found, boolean isDirectory) {
+        if (isDirectory != found.isDirectory && (isDirectory || found.target.isEmpty())) {
             return Optional.of(
-                    isFolder
+                    isDirectory
                             ? "not a directory, but the archive entry is a directory"
                             : "a directory, but the archive entry is not a directory");
         }
-        HostPath real = folder.orElseThrow();
+        HostPath real = directory.orElseThrow();
         return found.target
-                .filter(target -> isFolder)
+                .filter(target -> isDirectory)
                 .filter(target -> !real.in(name).parent().leadsTo(target).isIn(real))
                 .map(target -> "a link to " + target + ", through which the archive would write outside `dest`");
     }

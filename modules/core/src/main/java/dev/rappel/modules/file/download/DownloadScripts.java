@@ -130,7 +130,7 @@ final class DownloadScripts {
      * SHA-256.
      */
     static Script fetch(
-            ModuleCall<GetUrlArguments> call, HostPath target, PathEntry.Owned rights, Optional<String> ids) {
+            ModuleCall<GetUrlArguments> call, HostPath target, PathEntry.Owned permissions, Optional<String> ids) {
         GetUrlArguments args = call.args();
         List<Value> parameters =
                 new ArrayList<>(checksumParameters(call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
@@ -139,7 +139,7 @@ final class DownloadScripts {
         parameters.add(call.text("url", args.url()));
         parameters.add(new Value.Text(target.stagingPath().text()));
         parameters.add(new Value.Text(target.text()));
-        parameters.add(new Value.Text(PathChangeSteps.octal(rights)));
+        parameters.add(new Value.Text(PathChangeSteps.octal(permissions)));
         parameters.add(new Value.Text(ids.orElse("")));
         return new Script(FUNCTIONS + FETCH, parameters, environment(call), args.deadline());
     }

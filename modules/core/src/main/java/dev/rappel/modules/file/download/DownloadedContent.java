@@ -39,7 +39,7 @@ record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implem
     }
 
     @Override
-    public Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
-        return new Step.Run(DownloadScripts.fetch(call, target, rights, ids));
+    public Step put(HostPath target, PathEntry.Owned permissions, Optional<String> ids, boolean differs) {
+        return new Step.Run(DownloadScripts.fetch(call, target, permissions, ids));
     }
 }

@@ -37,7 +37,7 @@ public record GetUrlArguments(
         @DefaultValue("false")
         boolean force,
 
-        @FlattenedRecord FileOwnership rights,
+        @FlattenedRecord FileOwnership ownership,
 
         @Doc("HTTP request headers.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
         Map<String, String> headers,
@@ -104,7 +104,7 @@ public record GetUrlArguments(
         }
         dest = FileDestinationArguments.named(dest, Optional.of(name(url)));
         var _ = new FileDestinationArguments(
-                dest, rights.owner(), rights.group(), rights.mode(), Optional.empty(), true);
+                dest, ownership.owner(), ownership.group(), ownership.mode(), Optional.empty(), true);
     }
 
     private static String password(Optional<Value.Secret> secret) {

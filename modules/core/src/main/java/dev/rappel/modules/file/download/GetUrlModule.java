@@ -59,7 +59,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     public ObservationMethod<State> observe(ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
         PathQuery query =
-                new PathQuery(args.path(), false, Optional.of(PathQuery.Wanted.anything(0)), args.rights(), false);
+                new PathQuery(args.path(), false, Optional.of(PathQuery.Wanted.anything(0)), args.ownership(), false);
         // After the download, the SHA-256 is known.
         Optional<DownloadChecksum> unknown =
                 args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
@@ -117,7 +117,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
                 .or(() -> stays ? sha256(state.path()) : state.genuine())
                 .orElse("");
         return new FilePlacement(
-                args.path(), new DownloadedContent(call, sha256), args.rights(), Optional.empty(), true);
+                args.path(), new DownloadedContent(call, sha256), args.ownership(), Optional.empty(), true);
     }
 
     @Override

@@ -23,7 +23,7 @@ record EditedFileArguments(
         @ExampleValue("/usr/sbin/sshd -t -f %s")
         Optional<String> validate,
 
-        @FlattenedRecord FileOwnership rights) {
+        @FlattenedRecord FileOwnership ownership) {
 
     EditedFileArguments {
         if (HostPath.of("path", path).isRoot() || path.endsWith("/")) {
@@ -38,6 +38,6 @@ record EditedFileArguments(
 
     /** Returns a {@link FilePlacement} that writes the new content to the file's canonical path. */
     FilePlacement with(NewContent content, HostPath real) {
-        return new FilePlacement(real, content, rights, FilePlacement.validation(validate), true);
+        return new FilePlacement(real, content, ownership, FilePlacement.validation(validate), true);
     }
 }

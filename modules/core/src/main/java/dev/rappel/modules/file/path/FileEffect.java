@@ -9,7 +9,7 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
     sealed interface OnPath extends FileEffect {}
 
     /** A directory was created. Missing parents were created with the same permissions. */
-    record DirectoryCreated(HostPath path, PathEntry.Owned rights) implements OnPath {}
+    record DirectoryCreated(HostPath path, PathEntry.Owned permissions) implements OnPath {}
 
     /** The host downloaded or copied a file itself. */
     record Written(HostPath path, PathEntry.RegularFile file) implements OnPath {}
@@ -17,15 +17,15 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
     /**
      * An archive was extracted; only the entry names are known.
      *
-     * @param folder the canonical path of the destination
+     * @param directory the canonical path of the destination
      * @param names the new or changed entries; the contents of a listed directory are new too
      */
-    record Unpacked(HostPath folder, Set<String> names) implements OnPath {
+    record Unpacked(HostPath directory, Set<String> names) implements OnPath {
         /** Whether extracting the archive creates or changes the given path. */
         public boolean brings(HostPath path) {
             HostPath at = path;
-            while (!at.equals(folder) && at.isIn(folder)) {
-                if (names.contains(folder.nameOf(at))) {
+            while (!at.equals(directory) && at.isIn(directory)) {
+                if (names.contains(directory.nameOf(at))) {
                     return true;
                 }
                 at = at.parent();
@@ -34,14 +34,14 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
         }
     }
 
-    record PermissionsSet(HostPath path, PathEntry.Owned rights) implements OnPath {}
+    record PermissionsSet(HostPath path, PathEntry.Owned permissions) implements OnPath {}
 
     /**
      * Permissions were set recursively in a directory.
      *
      * @param owner in chown's format, or empty
      */
-    record PermissionsSetRecursively(HostPath folder, String owner) implements OnPath {}
+    record PermissionsSetRecursively(HostPath directory, String owner) implements OnPath {}
 
     record Removed(HostPath path) implements OnPath {}
 

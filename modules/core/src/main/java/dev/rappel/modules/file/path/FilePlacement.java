@@ -23,7 +23,7 @@ import java.util.Set;
  * @param force whether to replace an existing file
  */
 public record FilePlacement(
-        HostPath dest, NewContent content, FileOwnership rights, Optional<List<String>> validate, boolean force) {
+        HostPath dest, NewContent content, FileOwnership ownership, Optional<List<String>> validate, boolean force) {
     private static final int DEFAULT_MODE = 0644;
     private static final String NEW_FILE = "%s";
 
@@ -38,7 +38,7 @@ public record FilePlacement(
                 dest,
                 false,
                 Optional.of(new PathQuery.Wanted(content.sha256(), content.size(), PathQuery.TEXT_LIMIT)),
-                rights,
+                ownership,
                 false);
     }
 
@@ -138,7 +138,7 @@ public record FilePlacement(
                             : "correct `dest`",
                     Change.Lifted.NEVER));
         }
-        Optional<FileOwnership.Obstacle> unknown = rights.obstacle(state);
+        Optional<FileOwnership.Obstacle> unknown = ownership.obstacle(state);
         if (unknown.isPresent()) {
             return unknown;
         }
@@ -179,17 +179,17 @@ public record FilePlacement(
      */
     private PathEntry.Owned after(PathState state) {
         if (!(state.at() instanceof PathEntry.RegularFile plain)) {
-            return rights.fresh(state, DEFAULT_MODE);
+            return ownership.fresh(state, DEFAULT_MODE);
         }
         return isWanted(plain) || state.me().isRoot()
-                ? rights.on(plain.owned(), state)
-                : rights.fresh(state, plain.owned().mode());
+                ? ownership.on(plain.owned(), state)
+                : ownership.fresh(state, plain.owned().mode());
     }
 
     private boolean needsChown(PathState state, PathEntry.Owned after) {
         return after.uid() != state.me().uid()
                 || after.gid() != state.me().gid()
-                || (rights.group().isPresent() && state.above().inheritedGroup().isPresent());
+                || (ownership.group().isPresent() && state.above().inheritedGroup().isPresent());
     }
 
     /** Applies the group of a setgid parent directory, which a new file inherits unless chown is run. */

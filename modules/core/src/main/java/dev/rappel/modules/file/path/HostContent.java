@@ -52,13 +52,13 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
     }
 
     @Override
-    public Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
+    public Step put(HostPath target, PathEntry.Owned permissions, Optional<String> ids, boolean differs) {
         return PathChangeSteps.run(
                 COPY,
                 source.text(),
                 dest.stagingPath().text(),
                 target.text(),
-                PathChangeSteps.octal(rights),
+                PathChangeSteps.octal(permissions),
                 ids.orElse(""));
     }
 }

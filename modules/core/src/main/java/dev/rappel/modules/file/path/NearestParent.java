@@ -29,10 +29,10 @@ public record NearestParent(
     private static final int SETGID = 02000;
 
     /** Returns the predicted state of a directory that an earlier task will create on the same file system. */
-    NearestParent directory(HostPath folder, boolean writable) {
-        boolean same = folder.equals(path);
+    NearestParent directory(HostPath directory, boolean writable) {
+        boolean same = directory.equals(path);
         return new NearestParent(
-                folder,
+                directory,
                 true,
                 writable,
                 onlyOwn && same,

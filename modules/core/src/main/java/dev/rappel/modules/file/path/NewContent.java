@@ -31,5 +31,5 @@ public interface NewContent {
      * @param ids the owner in chown's format; empty for the task's user
      * @param differs whether the path is already known to have different content
      */
-    Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs);
+    Step put(HostPath target, PathEntry.Owned permissions, Optional<String> ids, boolean differs);
 }

@@ -76,20 +76,20 @@ public sealed interface PathEntry {
         return switch (this) {
             case Absent _ -> Optional.empty();
             case RegularFile plain -> Optional.of(plain.owned);
-            case Directory folder -> Optional.of(folder.owned);
+            case Directory directory -> Optional.of(directory.owned);
             case Link link -> Optional.of(link.owned);
             case Other other -> Optional.of(other.owned);
         };
     }
 
     /** Returns a copy with different permissions. */
-    default PathEntry with(Owned rights) {
+    default PathEntry with(Owned permissions) {
         return switch (this) {
             case Absent absent -> absent;
-            case RegularFile plain -> new RegularFile(rights, plain.size, plain.sha256, plain.text);
-            case Directory _ -> new Directory(rights);
-            case Link link -> new Link(rights, link.target);
-            case Other _ -> new Other(rights);
+            case RegularFile plain -> new RegularFile(permissions, plain.size, plain.sha256, plain.text);
+            case Directory _ -> new Directory(permissions);
+            case Link link -> new Link(permissions, link.target);
+            case Other _ -> new Other(permissions);
         };
     }
 }

@@ -48,13 +48,13 @@ public final class PathPrediction {
      * Whether the acts may add entries to a directory or change their permissions. Commands and
      * services are assumed to write anywhere.
      */
-    public static boolean mayFill(HostPath folder, List<Act> earlier) {
+    public static boolean mayFill(HostPath directory, List<Act> earlier) {
         return earlier.stream()
                 .filter(act -> act.kind().changes() && act.kind() != Act.Kind.REMOVE)
                 .anyMatch(act -> !act.place().startsWith("/")
-                        || act.place().startsWith(folder.text() + "/")
+                        || act.place().startsWith(directory.text() + "/")
                         || act.effects(FileEffect.Unpacked.class)
-                                .anyMatch(archive -> archive.folder().isIn(folder)));
+                                .anyMatch(archive -> archive.directory().isIn(directory)));
     }
 
     private void act(Act act) {
@@ -98,7 +98,7 @@ public final class PathPrediction {
 
     private void apply(Act act, FileEffect effect) {
         switch (effect) {
-            case FileEffect.DirectoryCreated(HostPath made, var rights) -> directory(place(act, made.text()), rights);
+            case FileEffect.DirectoryCreated(HostPath made, var permissions) -> directory(place(act, made.text()), permissions);
             case FileEffect.Written(HostPath there, PathEntry.RegularFile file) -> {
                 if (place(act, there.text()).equals(path)) {
                     state = state.at(file);
@@ -109,20 +109,20 @@ public final class PathPrediction {
                     state = state.place(Optional.empty());
                 }
             }
-            case FileEffect.PermissionsSet(HostPath there, var rights) -> {
+            case FileEffect.PermissionsSet(HostPath there, var permissions) -> {
                 HostPath place = place(act, there.text());
                 if (place.equals(path)) {
-                    state = state.at(state.at().with(rights));
+                    state = state.at(state.at().with(permissions));
                 }
                 if (place.equals(state.above().path())) {
-                    markWritable(rights.letsWrite(state.me()));
-                    state = state.above(state.above().with(rights));
+                    markWritable(permissions.letsWrite(state.me()));
+                    state = state.above(state.above().with(permissions));
                 }
             }
-            case FileEffect.PermissionsSetRecursively(HostPath folder, String owner) -> {
+            case FileEffect.PermissionsSetRecursively(HostPath directory, String owner) -> {
                 String me = Long.toString(state.me().uid());
                 markWritable(
-                        state.above().path().isIn(place(act, folder.text())) && owner.split(":", -1)[0].equals(me));
+                        state.above().path().isIn(place(act, directory.text())) && owner.split(":", -1)[0].equals(me));
             }
             case PlannedLink(String link, String target) -> link(new HostPath(link), place(act, link), target);
             case FileEffect.Removed(HostPath gone) -> applyRemoval(gone, place(act, gone.text()));
@@ -202,18 +202,18 @@ public final class PathPrediction {
     }
 
     /** Applies the creation of a directory, including missing parents with the same permissions. */
-    private void directory(HostPath folder, PathEntry.Owned rights) {
-        if (folder.isIn(path) && state.at() instanceof PathEntry.Absent) {
-            state = state.at(new PathEntry.Directory(rights));
+    private void directory(HostPath directory, PathEntry.Owned permissions) {
+        if (directory.isIn(path) && state.at() instanceof PathEntry.Absent) {
+            state = state.at(new PathEntry.Directory(permissions));
         }
         HostPath shared = path.parent();
-        while (!folder.isIn(shared)) {
+        while (!directory.isIn(shared)) {
             shared = shared.parent();
         }
         if (shared.depth() > state.above().path().depth()) {
             state = state.above(state.above()
-                    .directory(shared, rights.letsWrite(state.me()))
-                    .with(rights));
+                    .directory(shared, permissions.letsWrite(state.me()))
+                    .with(permissions));
         }
     }
 

@@ -23,11 +23,11 @@ import java.util.OptionalLong;
  * @param follow whether to follow a symbolic link whose target exists
  * @param wanted the desired content; empty if content is irrelevant. With {@code follow}, the link is kept and its
  *     target is the file to replace
- * @param rights the desired ownership, so that the host can resolve the names to IDs
+ * @param ownership the desired ownership, so that the host can resolve the names to IDs
  * @param recurse whether to inspect the directory's contents. With {@code follow}, the query checks their
  *     permissions. Otherwise it checks whether they can be removed
  */
-public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, FileOwnership rights, boolean recurse) {
+public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, FileOwnership ownership, boolean recurse) {
 
     /**
      * The maximum size of a file for which a line diff is shown. A larger diff would be too long to read and costly
@@ -208,9 +208,9 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
                 value(follow ? "1" : "0"),
                 value(wanted.map(Wanted::sha256).orElse("")),
                 value(Integer.toString(wanted.map(Wanted::textLimit).orElse(0))),
-                value(rights.owner().orElse("")),
-                value(rights.group().orElse("")),
-                value(rights.mode().map(m -> Integer.toOctalString(m.bits())).orElse("")),
+                value(ownership.owner().orElse("")),
+                value(ownership.group().orElse("")),
+                value(ownership.mode().map(m -> Integer.toOctalString(m.bits())).orElse("")),
                 value(recurse ? "1" : "0"),
                 value(Integer.toString(WITHIN_LIMIT)),
                 value(wanted.filter(w -> w.size() >= LARGE).isPresent() ? "1" : "0"));
@@ -292,7 +292,7 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
                         Optional.ofNullable(output.get("setgid")).map(PathQuery::group)),
                 me,
                 owner(require(output, "owner")),
-                rights.group().map(name -> new PathState.Account(-1, number(require(output, "group")), "", name)),
+                ownership.group().map(name -> new PathState.Account(-1, number(require(output, "group")), "", name)),
                 within,
                 cut,
                 false,
@@ -302,7 +302,7 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
     private Optional<PathState.Account> owner(String ids) {
         String[] parts = ids.split(":", -1);
         String group = parts.length > 2 && !parts[2].isEmpty() ? parts[2] : parts[1];
-        return rights.owner().map(name -> new PathState.Account(number(parts[0]), number(parts[1]), name, group));
+        return ownership.owner().map(name -> new PathState.Account(number(parts[0]), number(parts[1]), name, group));
     }
 
     /** Parses {@code gid:name}. */

@@ -69,7 +69,7 @@ public record UploadedContent(FileContent content) implements NewContent {
     }
 
     @Override
-    public Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
-        return new Step.Put(new Upload(content, target.text(), Integer.toOctalString(rights.mode()), ids, differs));
+    public Step put(HostPath target, PathEntry.Owned permissions, Optional<String> ids, boolean differs) {
+        return new Step.Put(new Upload(content, target.text(), Integer.toOctalString(permissions.mode()), ids, differs));
     }
 }

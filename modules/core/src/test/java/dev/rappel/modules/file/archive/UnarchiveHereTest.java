@@ -52,7 +52,7 @@ class UnarchiveHereTest {
             "cd \"$1\" && find . -mindepth 1 -printf '%y %m %P %l\\n' | sort; cat bin/run 2>/dev/null || :";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @TempDir
     Path notes;
@@ -64,7 +64,7 @@ class UnarchiveHereTest {
     @BeforeEach
     void host() throws Exception {
         host = new LocalHost(notes);
-        dest = Files.createDirectory(folder.resolve("dest"));
+        dest = Files.createDirectory(directory.resolve("dest"));
     }
 
     private String sh(String text, Path where) throws Exception {
@@ -76,7 +76,7 @@ class UnarchiveHereTest {
 
     /** Packs what a script makes. */
     private Path tar(String tree, String words) throws Exception {
-        Path from = Files.createTempDirectory(folder, "from");
+        Path from = Files.createTempDirectory(directory, "from");
         sh(tree + "\ntar " + words, from);
         return from.resolve("a.tar");
     }
@@ -102,14 +102,14 @@ class UnarchiveHereTest {
         ModuleCall<UnarchiveArguments> unpack = sent(tar(TREE, "-cf a.tar app"), "");
         CopyModule copy = new CopyModule();
         ModuleCall<CopyArguments> install =
-                Arguments.call(CopyArguments.class, "{host_src: %s/app/bin/run, dest: %s/}".formatted(dest, folder));
+                Arguments.call(CopyArguments.class, "{host_src: %s/app/bin/run, dest: %s/}".formatted(dest, directory));
         PathState seen = Rounds.observe(host, copy, install);
         assertThat(copy.diff(seen, install)).isInstanceOf(Change.Blocked.class);
         var first = (Change.Some<UnpackedState>) Rounds.diff(host, module, unpack);
         var planned = (Change.Some<PathState>) copy.diff(copy.predict(seen, install, first.acts()), install);
         Rounds.run(host, module, unpack);
         var done = Rounds.run(host, copy, install);
-        assertThat(folder.resolve("run")).hasContent("one");
+        assertThat(directory.resolve("run")).hasContent("one");
         assertThat(done.acts().getFirst().line())
                 .isEqualTo(planned.acts().getFirst().line());
     }
@@ -199,7 +199,7 @@ class UnarchiveHereTest {
 
     @Test
     void a_zip_is_unpacked_too() throws Exception {
-        Path archive = folder.resolve("a.zip");
+        Path archive = directory.resolve("a.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
             for (String name : new String[] {"a b/", "a b/c d.txt", "c"}) {
                 zip.putNextEntry(new ZipEntry(name));
@@ -245,7 +245,7 @@ class UnarchiveHereTest {
 
     @Test
     void what_is_no_archive_says_so() throws Exception {
-        Path archive = Files.writeString(folder.resolve("a.tar"), "no tar");
+        Path archive = Files.writeString(directory.resolve("a.tar"), "no tar");
         assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> Rounds.diff(host, module, sent(archive, ""))))
                 .hasMessageContaining("cannot read the archive " + archive);
     }

@@ -38,7 +38,7 @@ class GetUrlHereTest {
     private static final byte[] CONTENT = "new\n".getBytes(StandardCharsets.UTF_8);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @TempDir
     Path notes;
@@ -90,17 +90,17 @@ class GetUrlHereTest {
         return Arguments.call(
                 GetUrlArguments.class,
                 "{url: 'http://127.0.0.1:%d%s', dest: %s/f%s}"
-                        .formatted(server.getAddress().getPort(), path, folder, yaml));
+                        .formatted(server.getAddress().getPort(), path, directory, yaml));
     }
 
     /** This machine as if it had only these of the two programs. */
-    private LocalHost with(String... programs) {
+    private LocalHost with(String... binaries) {
         return new LocalHost(notes) {
             @Override
             public ScriptResult run(Script script) throws InterruptedException {
                 String text = script.text();
                 for (String program : List.of("curl", "wget")) {
-                    if (!List.of(programs).contains(program)) {
+                    if (!List.of(binaries).contains(program)) {
                         text = text.replace("command -v " + program, "false");
                     }
                 }
@@ -118,8 +118,8 @@ class GetUrlHereTest {
             url_password: 'p"w\\ 2'\
             """.formatted(Sha256.of(CONTENT)));
         var round = Rounds.run(host, module, call);
-        assertThat(folder.resolve("f")).hasBinaryContent(CONTENT);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("f"))))
+        assertThat(directory.resolve("f")).hasBinaryContent(CONTENT);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("f"))))
                 .isEqualTo("rw-r-----");
         assertThat(round.acts().getFirst().kind()).isEqualTo(Act.Kind.CREATE);
         assertThat(seen)
@@ -127,30 +127,30 @@ class GetUrlHereTest {
                 .anyMatch(line -> line.contains(program + " "))
                 .noneMatch(line -> line.contains("p\"w"));
         Rounds.undo(host, round.undo());
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"curl", "wget"})
     void what_is_not_right_never_takes_its_place(String program) throws Exception {
-        Path file = Files.writeString(folder.resolve("f"), "old\n");
+        Path file = Files.writeString(directory.resolve("f"), "old\n");
         LocalHost host = with(program);
         assertThatThrownBy(() -> Rounds.run(host, module, call("/", ", checksum: 'sha256:" + "0".repeat(64) + "'")))
                 .hasStackTraceContaining("the server gave a file with the sha256 " + Sha256.of(CONTENT));
         assertThatThrownBy(() -> Rounds.run(host, module, call("/none", ", force: true")))
                 .hasStackTraceContaining("404");
         assertThat(file).hasContent("old\n");
-        assertThat(folder.toFile().list()).containsExactly("f");
+        assertThat(directory.toFile().list()).containsExactly("f");
     }
 
     @Test
     void a_file_that_is_there_is_fetched_again_only_by_force() throws Exception {
-        Path file = Files.writeString(folder.resolve("f"), "old\n");
+        Path file = Files.writeString(directory.resolve("f"), "old\n");
         LocalHost host = with("curl");
         assertThat(Rounds.diff(host, module, call("/", ""))).isInstanceOf(Change.None.class);
-        var rights = Rounds.run(host, module, call("/", ", mode: '0600'"));
+        var privileges = Rounds.run(host, module, call("/", ", mode: '0600'"));
         assertThat(file).hasContent("old\n");
-        Rounds.undo(host, rights.undo());
+        Rounds.undo(host, privileges.undo());
         var round = Rounds.run(host, module, call("/", ", force: true"));
         assertThat(file).hasBinaryContent(CONTENT);
         Rounds.undo(host, round.undo());
@@ -176,7 +176,7 @@ class GetUrlHereTest {
         String hash = Sha256.of(CONTENT);
         sums = "%s  other\r\n%s *./app.tar\r\n".formatted("0".repeat(64), hash.toUpperCase(Locale.ROOT));
         Rounds.run(host, module, published("sha256"));
-        assertThat(folder.resolve("f")).hasBinaryContent(CONTENT);
+        assertThat(directory.resolve("f")).hasBinaryContent(CONTENT);
         assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
         sums = hash;
         assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
@@ -189,7 +189,7 @@ class GetUrlHereTest {
         sums = hash + "  other\n";
         assertThatThrownBy(() -> Rounds.run(host, module, published("sha256")))
                 .hasStackTraceContaining("has no hash of app.tar");
-        assertThat(folder.toFile().list()).containsExactly("f");
+        assertThat(directory.toFile().list()).containsExactly("f");
     }
 
     /** Hashes often come from the makers' server, and the file from one of the own house. */
@@ -216,10 +216,10 @@ class GetUrlHereTest {
         assertThat(Rounds.diff(host, module, call)).isInstanceOf(Change.None.class);
         assertThat(fetched()).isEqualTo(1);
         Rounds.undo(host, round.undo());
-        assertThat(folder).isEmptyDirectory();
-        Files.writeString(folder.resolve("f"), "old\n");
+        assertThat(directory).isEmptyDirectory();
+        Files.writeString(directory.resolve("f"), "old\n");
         Rounds.undo(host, Rounds.run(host, module, call).undo());
-        assertThat(folder.resolve("f")).hasContent("old\n");
+        assertThat(directory.resolve("f")).hasContent("old\n");
     }
 
     @ParameterizedTest
@@ -233,7 +233,7 @@ class GetUrlHereTest {
     void a_host_without_a_program_for_it_says_so() {
         assertThatThrownBy(() -> Rounds.run(with(), module, call("/", "")))
                 .hasStackTraceContaining("this host has neither curl nor wget");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @ParameterizedTest
@@ -248,7 +248,7 @@ class GetUrlHereTest {
                 "SHA256 (other (1).tar) = " + wrong,
                 prefix + Sha256.of(CONTENT));
         Rounds.run(with("curl"), module, published("sha256"));
-        assertThat(folder.resolve("f")).hasBinaryContent(CONTENT);
+        assertThat(directory.resolve("f")).hasBinaryContent(CONTENT);
         assertThat(Rounds.diff(with("curl"), module, published("sha256"))).isInstanceOf(Change.None.class);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code lineinfile} and {@code blockinfile} on a real file system, and their rollback. */
 class EditsHereTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @TempDir
     Path notes;
@@ -36,12 +36,12 @@ class EditsHereTest {
     }
 
     private ModuleCall<LineinfileArguments> line(String yaml, String... secret) {
-        return Arguments.call(LineinfileArguments.class, "{path: " + folder + "/f, " + yaml + "}", secret);
+        return Arguments.call(LineinfileArguments.class, "{path: " + directory + "/f, " + yaml + "}", secret);
     }
 
     @Test
     void an_edited_file_keeps_its_rights_and_comes_back() throws Exception {
-        Path file = Files.writeString(folder.resolve("f"), "a\nb\n");
+        Path file = Files.writeString(directory.resolve("f"), "a\nb\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         var line = Rounds.run(host, lineinfile, line("line: ü, insertafter: a"));
         var block = Rounds.run(
@@ -56,14 +56,14 @@ class EditsHereTest {
         Rounds.undo(host, block.undo());
         Rounds.undo(host, line.undo());
         assertThat(file).hasContent("a\nb\n");
-        assertThat(folder.toFile().list()).containsExactly("f");
+        assertThat(directory.toFile().list()).containsExactly("f");
     }
 
     @Test
     void a_link_stays_and_the_file_behind_it_changes() throws Exception {
-        Path real = Files.createDirectories(folder.resolve("real")).resolve("file");
+        Path real = Files.createDirectories(directory.resolve("real")).resolve("file");
         Files.writeString(real, "a\n");
-        Path link = Files.createSymbolicLink(folder.resolve("f"), Path.of("real/file"));
+        Path link = Files.createSymbolicLink(directory.resolve("f"), Path.of("real/file"));
         var round = Rounds.run(host, lineinfile, line("line: b"));
         assertThat(Files.isSymbolicLink(link)).isTrue();
         assertThat(real).hasContent("a\nb\n");
@@ -83,14 +83,14 @@ class EditsHereTest {
         assertThat(Rounds.diff(host, lineinfile, line("line: b, state: absent")))
                 .isInstanceOf(Change.None.class);
         var round = Rounds.run(host, lineinfile, line("line: b, create: true, mode: '0600'"));
-        assertThat(folder.resolve("f")).hasContent("b\n");
+        assertThat(directory.resolve("f")).hasContent("b\n");
         Rounds.undo(host, round.undo());
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void a_text_that_its_check_refuses_never_takes_its_place() throws Exception {
-        Path file = Files.writeString(folder.resolve("f"), "good\n");
+        Path file = Files.writeString(directory.resolve("f"), "good\n");
         assertThatThrownBy(() ->
                         Rounds.run(host, lineinfile, line("line: bad, regexp: good, validate: 'grep -q good %s'")))
                 .hasMessageContaining("does not accept the new file");
@@ -99,7 +99,7 @@ class EditsHereTest {
 
     @Test
     void what_would_change_again_in_each_run_is_refused() throws Exception {
-        Files.writeString(folder.resolve("f"), "k=1\nk=2\n");
+        Files.writeString(directory.resolve("f"), "k=1\nk=2\n");
         for (String yaml : List.of("line: j=3, regexp: ^k", "line: '\\1x', regexp: '^(.*)$', backrefs: true")) {
             assertThat(Rounds.diff(host, lineinfile, line(yaml)))
                     .isInstanceOfSatisfying(
@@ -109,7 +109,7 @@ class EditsHereTest {
 
     @Test
     void a_secret_line_hides_the_whole_difference() throws Exception {
-        Files.writeString(folder.resolve("f"), "a\n");
+        Files.writeString(directory.resolve("f"), "a\n");
         assertThat(Rounds.diff(host, lineinfile, line("line: password=hunter2", "line"))
                         .toString())
                 .contains("content, secret")

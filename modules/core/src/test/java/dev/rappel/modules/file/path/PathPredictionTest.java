@@ -22,7 +22,7 @@ final class PathPredictionTest {
     private final FileModule file = new FileModule();
 
     /** A task of root's that gives a folder to deploy, or lets everybody write. */
-    private List<Act> folder(String path, PathEntry there, String above, Optional<String> owner, String mode) {
+    private List<Act> directory(String path, PathEntry there, String above, Optional<String> owner, String mode) {
         ModuleCall<FileArguments> call = ModuleCall.of(new FileArguments(
                 path,
                 Optional.of(FileArguments.State.DIRECTORY),
@@ -83,21 +83,21 @@ final class PathPredictionTest {
     @Test
     void who_is_given_a_folder_may_write_there() {
         PathEntry roots = new PathEntry.Directory(ROOTS);
-        List<Act> given = folder("/srv/app", roots, "/srv", Optional.of("deploy"), "0755");
+        List<Act> given = directory("/srv/app", roots, "/srv", Optional.of("deploy"), "0755");
         assertThat(mayMake("/srv/app/a", "/srv/app", List.of())).isFalse();
         assertThat(mayMake("/srv/app/a", "/srv/app", given)).isTrue();
         assertThat(mayMake("/srv/b", "/srv", given)).isFalse();
-        List<Act> open = folder("/srv/app", roots, "/srv", Optional.empty(), "1777");
+        List<Act> open = directory("/srv/app", roots, "/srv", Optional.empty(), "1777");
         assertThat(mayMake("/srv/app/a", "/srv/app", open)).isTrue();
     }
 
     @Test
     void the_folders_above_a_new_one_are_its_owners_too() {
-        List<Act> made = folder("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.of("deploy"), "0750");
+        List<Act> made = directory("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.of("deploy"), "0750");
         assertThat(mayMake("/srv/app/a/b", "/srv", made)).isTrue();
         assertThat(mayMake("/srv/app/b/c", "/srv", made)).isTrue();
         assertThat(mayMake("/srv/c", "/srv", made)).isFalse();
-        List<Act> roots = folder("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.empty(), "");
+        List<Act> roots = directory("/srv/app/a", new PathEntry.Absent(), "/srv", Optional.empty(), "");
         assertThat(mayMake("/srv/app/b", "/srv", roots)).isFalse();
     }
 

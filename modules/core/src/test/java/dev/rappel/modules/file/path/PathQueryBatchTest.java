@@ -23,26 +23,26 @@ class PathQueryBatchTest {
     private static final String NO_PROCESS = "stat() { exit 9; }; sha256sum() { exit 9; }\n";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @TempDir
     Path notes;
 
     @BeforeEach
     void files() throws Exception {
-        Files.writeString(folder.resolve("small"), "one\n");
-        Files.writeString(folder.resolve("other"), "two\n");
-        Files.writeString(folder.resolve("empty"), "");
-        Files.writeString(folder.resolve("larger"), "a".repeat(70_000));
-        Files.writeString(folder.resolve("with blank"), "three\n");
-        Files.createDirectory(folder.resolve("folder"));
-        Files.createSymbolicLink(folder.resolve("link"), folder.resolve("small"));
-        Files.createSymbolicLink(folder.resolve("nowhere"), folder.resolve("gone"));
+        Files.writeString(directory.resolve("small"), "one\n");
+        Files.writeString(directory.resolve("other"), "two\n");
+        Files.writeString(directory.resolve("empty"), "");
+        Files.writeString(directory.resolve("larger"), "a".repeat(70_000));
+        Files.writeString(directory.resolve("with blank"), "three\n");
+        Files.createDirectory(directory.resolve("folder"));
+        Files.createSymbolicLink(directory.resolve("link"), directory.resolve("small"));
+        Files.createSymbolicLink(directory.resolve("nowhere"), directory.resolve("gone"));
     }
 
     private PathQuery query(String name, boolean follow, Optional<String> wanted) {
         return new PathQuery(
-                new HostPath(folder.resolve(name).toString()),
+                new HostPath(directory.resolve(name).toString()),
                 follow,
                 wanted.map(text -> new PathQuery.Wanted(Sha256.of(text.getBytes(StandardCharsets.UTF_8)), 0, 1000)),
                 FileOwnership.ANY,
@@ -59,7 +59,7 @@ class PathQueryBatchTest {
         LocalHost host = new LocalHost(notes);
         List<Script> all = new ArrayList<>();
         List<String> names;
-        try (Stream<Path> there = Files.list(folder)) {
+        try (Stream<Path> there = Files.list(directory)) {
             names = there.map(path -> path.getFileName().toString()).sorted().toList();
         }
         for (String name : Stream.concat(names.stream(), Stream.of("missing")).toList()) {
@@ -69,7 +69,7 @@ class PathQueryBatchTest {
             }
         }
         String known = FileStatusBatch.ask(all);
-        assertThat(known).contains(folder + "/small").doesNotContain("blank");
+        assertThat(known).contains(directory + "/small").doesNotContain("blank");
         for (Script script : all) {
             assertThat(host.run(after(known, script)))
                     .as(script.parameters().toString())

@@ -132,8 +132,8 @@ final class AvailabilityProber implements BackgroundTask {
      */
     static Duration untilNextProbe(Duration now, Duration pause, Duration offset, Duration every) {
         Duration since = now.plus(pause).minus(offset);
-        long turns = Math.floorDiv(since.toNanos(), every.toNanos()) + 1;
-        return every.multipliedBy(turns).plus(offset).minus(now);
+        long intervals = Math.floorDiv(since.toNanos(), every.toNanos()) + 1;
+        return every.multipliedBy(intervals).plus(offset).minus(now);
     }
 
     private boolean dial(ProbeConnection member) throws InterruptedException {

@@ -45,15 +45,15 @@ final class AvailabilityText {
      */
     static List<String> table(
             PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases, boolean writes, Duration every) {
-        Duration away = every.plus(MIN_OUTAGE);
+        Duration outageThreshold = every.plus(MIN_OUTAGE);
         List<List<String>> rows = new ArrayList<>();
         rows.add(cells(
                 writes,
                 List.of("phase", "time", "probes", "errors", "longest gap", "p99"),
                 List.of("writes", "failed", "longest gap"),
                 List.of("elections", "away")));
-        phases.forEach((name, statistics) -> rows.add(row(name, statistics, writes, away)));
-        rows.add(row("all", total, writes, away));
+        phases.forEach((name, statistics) -> rows.add(row(name, statistics, writes, outageThreshold)));
+        rows.add(row("all", total, writes, outageThreshold));
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
         rows.forEach(row -> {
@@ -67,7 +67,7 @@ final class AvailabilityText {
         return lines;
     }
 
-    private static List<String> row(String name, PhaseStatistics statistics, boolean writes, Duration away) {
+    private static List<String> row(String name, PhaseStatistics statistics, boolean writes, Duration outageThreshold) {
         return cells(
                 writes,
                 List.of(
@@ -81,7 +81,7 @@ final class AvailabilityText {
                 List.of(
                         count(statistics.leaderChanges),
                         statistics.memberGaps.entrySet().stream()
-                                .filter(e -> e.getValue().compareTo(away) >= 0)
+                                .filter(e -> e.getValue().compareTo(outageThreshold) >= 0)
                                 .map(e -> e.getKey() + " " + time(e.getValue()))
                                 .collect(Collectors.joining(", "))));
     }

@@ -12,21 +12,21 @@ import java.util.stream.Stream;
 /**
  * The local directory in which the operator provides certificates, keys and CAs for members.
  *
- * @param folder empty if none was given
+ * @param directory empty if none was given
  */
-public record LocalCertificateDirectory(Optional<Path> folder) {
+public record LocalCertificateDirectory(Optional<Path> directory) {
     /**
      * Finds the local replacement for a file on a host. Searches the host's subdirectory by full path and by file
      * name, then the top-level directory, which holds the files that all hosts share.
      */
     public Optional<Path> find(String host, String path) {
         return findOwn(host, path)
-                .or(() -> folder.map(all -> all.resolve(name(path))).filter(Files::isRegularFile));
+                .or(() -> directory.map(all -> all.resolve(name(path))).filter(Files::isRegularFile));
     }
 
     /** Like {@link #find}, but searches only the host's subdirectory. */
     public Optional<Path> findOwn(String host, String path) {
-        return folder.map(all -> all.resolve(host)).stream()
+        return directory.map(all -> all.resolve(host)).stream()
                 .flatMap(own -> Stream.of(own.resolve(path.replaceFirst("^/+", "")), own.resolve(name(path))))
                 .filter(Files::isRegularFile)
                 .findFirst();
@@ -34,7 +34,7 @@ public record LocalCertificateDirectory(Optional<Path> folder) {
 
     /** Returns the local path at which the operator should put a host's file. */
     public String expectedPath(String host, String path) {
-        return folder.map(f -> f.resolve(host).toString()).orElse("FOLDER/" + host) + "/" + name(path);
+        return directory.map(f -> f.resolve(host).toString()).orElse("FOLDER/" + host) + "/" + name(path);
     }
 
     /** Wraps a local file for upload to a host. */

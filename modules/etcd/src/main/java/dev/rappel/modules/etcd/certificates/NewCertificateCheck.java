@@ -56,8 +56,8 @@ final class NewCertificateCheck {
     private void checkTrustedAfterDrop(RenewedMember member) throws Failure {
         List<X509Certificate> chain = member.certificates("peer-cert-file");
         for (RenewedMember other : members) {
-            List<X509Certificate> authorities = other.certificates("peer-trusted-ca-file");
-            if (!chain.isEmpty() && !authorities.isEmpty() && !CertificateChainCheck.of(chain, authorities)) {
+            List<X509Certificate> caCertificates = other.certificates("peer-trusted-ca-file");
+            if (!chain.isEmpty() && !caCertificates.isEmpty() && !CertificateChainCheck.of(chain, caCertificates)) {
                 add(
                         member,
                         "its peer certificate is still signed by the old CA",
@@ -183,15 +183,15 @@ final class NewCertificateCheck {
     private void checkKeyUsage(
             RenewedMember member, String name, List<X509Certificate> chain, String prefix, String usage, String role)
             throws Failure {
-        List<X509Certificate> authorities =
-                member.authorities((prefix.startsWith(PEER) ? PEER : "") + "trusted-ca-file");
+        List<X509Certificate> caCertificates =
+                member.caCertificates((prefix.startsWith(PEER) ? PEER : "") + "trusted-ca-file");
         if (!CertificateChainCheck.permits(chain.getFirst(), usage)) {
             add(
                     member,
                     name + " is not valid for " + role,
                     "issue a certificate that is valid for both TLS servers and clients: members act as both");
-        } else if (CertificateChainCheck.of(chain, authorities)
-                && !CertificateChainCheck.of(chain, authorities, usage)) {
+        } else if (CertificateChainCheck.of(chain, caCertificates)
+                && !CertificateChainCheck.of(chain, caCertificates, usage)) {
             add(
                     member,
                     name + " is not valid for " + role
@@ -223,8 +223,8 @@ final class NewCertificateCheck {
 
     private void checkTrusted(RenewedMember member, String name, List<X509Certificate> chain) throws Failure {
         for (RenewedMember other : members) {
-            List<X509Certificate> authorities = other.authorities("peer-trusted-ca-file");
-            if (!authorities.isEmpty() && !CertificateChainCheck.of(chain, authorities)) {
+            List<X509Certificate> caCertificates = other.caCertificates("peer-trusted-ca-file");
+            if (!caCertificates.isEmpty() && !CertificateChainCheck.of(chain, caCertificates)) {
                 add(
                         member,
                         name

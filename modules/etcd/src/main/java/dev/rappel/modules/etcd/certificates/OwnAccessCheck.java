@@ -32,7 +32,7 @@ final class OwnAccessCheck {
             Path own = access.cert().get();
             var trusted = step == RenewalStep.DROP
                     ? member.certificates("trusted-ca-file")
-                    : member.authorities("trusted-ca-file");
+                    : member.caCertificates("trusted-ca-file");
             if (!trusted.isEmpty()
                     && !CertificateChainCheck.of(RenewedMember.read(own).certificates(), trusted)) {
                 return Optional.of(new ClusterProblem(

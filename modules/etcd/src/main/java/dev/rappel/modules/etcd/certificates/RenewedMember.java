@@ -70,7 +70,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
     }
 
     /** Returns both the current and the new CAs of an option. */
-    List<X509Certificate> authorities(String option) throws Failure {
+    List<X509Certificate> caCertificates(String option) throws Failure {
         List<X509Certificate> all = new ArrayList<>(currentCertificates(option));
         all.addAll(certificates(option));
         return all;
@@ -155,10 +155,10 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
                 description);
     }
 
-    private static String names(List<X509Certificate> authorities) {
+    private static String names(List<X509Certificate> caCertificates) {
         return String.join(
                 "; ",
-                authorities.stream()
+                caCertificates.stream()
                         .map(a -> a.getSubjectX500Principal().getName()
                                 + ", valid until "
                                 + a.getNotAfter().toInstant())

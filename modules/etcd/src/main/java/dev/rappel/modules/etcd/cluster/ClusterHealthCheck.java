@@ -40,7 +40,7 @@ public final class ClusterHealthCheck {
     public static List<ClusterProblem> findings(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
         if (nonMemberHosts(state).isEmpty()) {
-            state.silent().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
+            state.unresponsive().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
         }
         addMembersOutsidePlay(state, found);
         found.addAll(ofAnswered(state));
@@ -152,7 +152,7 @@ public final class ClusterHealthCheck {
                         || members.isEmpty()
                         || members.stream().anyMatch(m -> state.byId(m.id()).isEmpty())
                 ? List.of()
-                : state.silent().stream()
+                : state.unresponsive().stream()
                         .map(s -> new ClusterProblem(
                                 s.host(),
                                 "not a member of this cluster, whose "
@@ -197,7 +197,7 @@ public final class ClusterHealthCheck {
         List<ListedMember> missing = state.listed().stream()
                 .filter(l -> state.byId(l.id()).isEmpty())
                 .toList();
-        if (state.silent().isEmpty()) {
+        if (state.unresponsive().isEmpty()) {
             for (ListedMember listed : missing) {
                 found.add(new ClusterProblem(
                         "member " + describe(listed),
@@ -205,12 +205,12 @@ public final class ClusterHealthCheck {
                         "add its host to the inventory group, and to -l if used; if the member is permanently lost, run etcd-replace-member.yml -e etcd_remove="
                                 + (listed.name().isEmpty() ? MemberStatus.hex(listed.id()) : listed.name())));
             }
-        } else if (missing.size() > state.silent().size()) {
+        } else if (missing.size() > state.unresponsive().size()) {
             found.add(new ClusterProblem(
                     CLUSTER,
                     missing.size()
                             + " members did not respond, but only "
-                            + state.silent().size()
+                            + state.unresponsive().size()
                             + " hosts of this play have no responding member",
                     "add the missing hosts to the inventory"));
         }
@@ -248,7 +248,7 @@ public final class ClusterHealthCheck {
         }
         List<MemberReport.Answered> answered = state.answered();
         if (!answered.isEmpty()
-                && state.silent().isEmpty()
+                && state.unresponsive().isEmpty()
                 && answered.stream().allMatch(a -> a.status().learner())) {
             found.add(new ClusterProblem(
                     CLUSTER,

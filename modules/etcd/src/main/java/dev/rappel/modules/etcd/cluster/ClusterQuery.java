@@ -70,8 +70,8 @@ public final class ClusterQuery {
 
     private record RecentKey(List<MemberAccess> each) {}
 
-    private interface Look {
-        ClusterState look() throws Failure, InterruptedException;
+    private interface StateQuery {
+        ClusterState query() throws Failure, InterruptedException;
     }
 
     /** Caches the latest cluster state for the tasks of one plan. */
@@ -80,12 +80,12 @@ public final class ClusterQuery {
         private Optional<ClusterState> seen = Optional.empty();
         private long at;
 
-        ClusterState of(Look look) throws Failure, InterruptedException {
+        ClusterState of(StateQuery stateQuery) throws Failure, InterruptedException {
             lock.lockInterruptibly();
             try {
                 if (seen.isEmpty() || System.nanoTime() - at > PLAN_CACHE_TTL.toNanos()) {
                     at = System.nanoTime();
-                    seen = Optional.of(look.look());
+                    seen = Optional.of(stateQuery.query());
                 }
                 return seen.get();
             } finally {
@@ -142,7 +142,7 @@ public final class ClusterQuery {
     }
 
     /**
-     * Queries one member, returning a {@link MemberReport.Silent} instead of throwing if it fails.
+     * Queries one member, returning a {@link MemberReport.Unresponsive} instead of throwing if it fails.
      */
     private static MemberReport queryMember(String host, Connector connector, Optional<String> clusterVersion)
             throws InterruptedException {
@@ -171,7 +171,7 @@ public final class ClusterQuery {
             }
             return new MemberReport.Answered(host, status, version, members, alarms, readFailure);
         } catch (Failure e) {
-            return new MemberReport.Silent(host, MemberReason.of(e), e.getMessage(), e.help());
+            return new MemberReport.Unresponsive(host, MemberReason.of(e), e.getMessage(), e.help());
         }
     }
 }

@@ -31,10 +31,10 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                 .toList();
     }
 
-    public List<MemberReport.Silent> silent() {
+    public List<MemberReport.Unresponsive> unresponsive() {
         return reports.stream()
-                .filter(MemberReport.Silent.class::isInstance)
-                .map(MemberReport.Silent.class::cast)
+                .filter(MemberReport.Unresponsive.class::isInstance)
+                .map(MemberReport.Unresponsive.class::cast)
                 .toList();
     }
 

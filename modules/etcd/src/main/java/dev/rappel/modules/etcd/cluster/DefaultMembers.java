@@ -21,7 +21,7 @@ final class DefaultMembers {
         return new ClusterState(
                 state.reports().stream()
                         .map(report -> report instanceof MemberReport.Answered answered && empty.contains(answered)
-                                ? silent(report.host())
+                                ? unresponsive(report.host())
                                 : report)
                         .toList(),
                 state.units());
@@ -40,8 +40,8 @@ final class DefaultMembers {
                 && member.members().getFirst().peerUrls().stream().allMatch(Endpoint::isLocalUrl);
     }
 
-    private static MemberReport silent(String host) {
-        return new MemberReport.Silent(
+    private static MemberReport unresponsive(String host) {
+        return new MemberReport.Unresponsive(
                 host,
                 MemberReason.UNKNOWN,
                 "runs an empty single-member etcd on localhost, as started by a distribution's package",

@@ -44,7 +44,7 @@ public sealed interface MemberReport {
     }
 
     /** A member that did not answer. */
-    record Silent(String host, MemberReason reason, String why, String help) implements MemberReport {}
+    record Unresponsive(String host, MemberReason reason, String why, String help) implements MemberReport {}
 
     /** A failed read on a member that did report its status. */
     record ReadFailure(MemberReason reason, String why) {}

@@ -88,7 +88,7 @@ public final class QuorumGuard {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.UNKNOWN_STATE,
                     "no member returned the member list",
-                    state.silent().isEmpty()
+                    state.unresponsive().isEmpty()
                             ? "check whether the cluster has a leader"
                             : ClusterProblem.help(ClusterHealthCheck.findings(state)),
                     values);
@@ -137,9 +137,9 @@ public final class QuorumGuard {
      * ID.
      */
     private static String voterName(ClusterState state, ListedMember voter) {
-        return state.silent().stream()
-                .map(MemberReport.Silent::host)
-                .filter(h -> h.equals(voter.name()) || state.silent().size() == 1)
+        return state.unresponsive().stream()
+                .map(MemberReport.Unresponsive::host)
+                .filter(h -> h.equals(voter.name()) || state.unresponsive().size() == 1)
                 .findFirst()
                 .orElseGet(() -> voter.name() + " (" + MemberStatus.hex(voter.id()) + ")");
     }

@@ -130,17 +130,17 @@ record RunningMemberOptions(
         List<String> lines = reply.out().lines().toList();
         int environment = lines.indexOf("env");
         int arguments = environment + lines.subList(environment, lines.size()).indexOf("args");
-        String folder = lines.get(1);
+        String directory = lines.get(1);
         Map<String, String> options = ProcessOptionsReader.of(
                 lines.subList(arguments + 1, lines.size()), lines.subList(environment + 1, arguments));
         String file = options.get("config-file");
         if (file != null && !file.isEmpty()) {
-            options = fromFile(host, folder, file);
+            options = fromFile(host, directory, file);
         }
         List<ListeningSocket> listening = lines.subList(2, environment).stream()
                 .map(ListeningSocket::parse)
                 .toList();
-        return new RunningMemberOptions(lines.getFirst(), options, folder, listening);
+        return new RunningMemberOptions(lines.getFirst(), options, directory, listening);
     }
 
     private static Failure notRunning(String host, String unit, List<String> journal) {
@@ -156,9 +156,9 @@ record RunningMemberOptions(
                                 : reason.flatMap(ExitExplainer::help).orElse(statusHelp));
     }
 
-    private static Map<String, String> fromFile(HostAccess host, String folder, String file)
+    private static Map<String, String> fromFile(HostAccess host, String directory, String file)
             throws Failure, InterruptedException {
-        String path = file.startsWith("/") ? file : folder + "/" + file;
+        String path = file.startsWith("/") ? file : directory + "/" + file;
         byte[] bytes = host.read(path, MAX_FILE_SIZE)
                 .orElseThrow(() -> Failure.of(
                                 Failure.Kind.FAILED, "the configuration of etcd on " + host.name() + " cannot be read")

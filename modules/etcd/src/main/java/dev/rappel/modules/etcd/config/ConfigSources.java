@@ -79,7 +79,7 @@ public record ConfigSources(
     }
 
     /** Whether the executable is a wrapper script, which may itself be named {@code etcd}. */
-    boolean isScript(String program) {
-        return scripts.contains(links.getOrDefault(program, program));
+    boolean isScript(String executable) {
+        return scripts.contains(links.getOrDefault(executable, executable));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param source the files that it was read from
  * @param settings every occurrence of every option, flags first; flags are included even with a
  *     configuration file, because etcd still parses them
- * @param program the executable that the unit starts
+ * @param executable the executable that the unit starts
  * @param wrapper whether that executable is a wrapper around etcd
  * @param configFile the YAML file, which overrides all flags and variables
  * @param parseError why the configuration could not be parsed, if so
@@ -20,7 +20,7 @@ import java.util.Optional;
 public record MemberConfig(
         ConfigSources source,
         List<ConfigSetting> settings,
-        String program,
+        String executable,
         boolean wrapper,
         Optional<String> configFile,
         Optional<String> parseError) {
@@ -105,13 +105,13 @@ public record MemberConfig(
                         source, List.of(), "", false, Optional.empty(), Optional.of("the unit has no ExecStart"));
             }
             List<UnitWord> words = exec.get().unit().words(exec.get().directive());
-            String program = words.isEmpty() ? "" : words.getFirst().value().replaceFirst("^[-@:+!|]+", "");
-            String base = program.substring(program.lastIndexOf('/') + 1);
+            String executable = words.isEmpty() ? "" : words.getFirst().value().replaceFirst("^[-@:+!|]+", "");
+            String base = executable.substring(executable.lastIndexOf('/') + 1);
             boolean wrapper = !base.matches("etcd(-?v?[0-9.]+)?")
-                    || source.isScript(program)
+                    || source.isScript(executable)
                     || words.getFirst().value().startsWith("@");
             List<ConfigSetting> flags = new ArrayList<>();
-            Optional<String> trouble = Optional.empty();
+            Optional<String> problem = Optional.empty();
             if (!wrapper) {
                 flags.addAll(flags(exec.get().unit(), words.subList(1, words.size())));
             } else if (source.process().isPresent()) {
@@ -119,11 +119,11 @@ public record MemberConfig(
                 flags.addAll(FlagParser.read(source.process().get().command(), path));
                 flags.addAll(exported(source.process().get(), flags, path));
             } else {
-                trouble = Optional.of("the unit starts "
-                        + program
+                problem = Optional.of("the unit starts "
+                        + executable
                         + ", so the member's flags can only be read while it is running; start the member first");
             }
-            return withFile(program, wrapper, flags, trouble);
+            return withFile(executable, wrapper, flags, problem);
         }
 
         /**
@@ -148,7 +148,7 @@ public record MemberConfig(
         }
 
         private MemberConfig withFile(
-                String program, boolean wrapper, List<ConfigSetting> flags, Optional<String> trouble) {
+                String executable, boolean wrapper, List<ConfigSetting> flags, Optional<String> problem) {
             Optional<String> file = flags.stream()
                     .filter(s -> s.name().equals("config-file"))
                     .map(ConfigSetting::value)
@@ -163,14 +163,14 @@ public record MemberConfig(
                         .filter(o -> !wrapper
                                 || flags.stream().noneMatch(f -> f.name().equals(o.name())))
                         .forEach(all::add);
-                return new MemberConfig(source, all, program, wrapper, file, trouble);
+                return new MemberConfig(source, all, executable, wrapper, file, problem);
             }
             String text = source.configFiles().get(file.get());
             if (text == null) {
                 return new MemberConfig(
                         source,
                         all,
-                        program,
+                        executable,
                         wrapper,
                         file,
                         Optional.of("its configuration file " + file.get() + " cannot be read"));
@@ -186,10 +186,10 @@ public record MemberConfig(
             return new MemberConfig(
                     source,
                     all,
-                    program,
+                    executable,
                     wrapper,
                     file,
-                    trouble.or(() -> yaml.unreadable().map(why -> file.get() + ": " + why)));
+                    problem.or(() -> yaml.unreadable().map(why -> file.get() + ": " + why)));
         }
 
         private record Exec(ParsedUnitFile unit, ParsedUnitFile.Directive directive) {}

@@ -27,8 +27,8 @@ public final class OptionSetter {
         KnownOptions table = KnownOptions.of(minor);
         List<Refusal> refusals = new ArrayList<>();
         config.parseError()
-                .ifPresent(trouble -> refusals.add(new Refusal(
-                        "the configuration", config.source().unit(), trouble, "fix the configuration and try again")));
+                .ifPresent(problem -> refusals.add(new Refusal(
+                        "the configuration", config.source().unit(), problem, "fix the configuration and try again")));
         wanted.keySet().stream()
                 .filter(name -> !table.knowsFlag(name))
                 .forEach(name -> refusals.add(new Refusal(

@@ -45,14 +45,14 @@ public record ParsedPodManifest(
         Optional<YamlNode.Scalar> image = child(Optional.of(container), "image")
                 .filter(YamlNode.Scalar.class::isInstance)
                 .map(YamlNode.Scalar.class::cast);
-        Optional<String> trouble = words.stream()
+        Optional<String> problem = words.stream()
                 .filter(word -> !before(word.span()).matches("\\s*- +"))
                 .findFirst()
                 .map(word -> "line "
                         + word.span().line()
                         + " has an unsupported layout: write each argument of the command on a line of its"
                         + " own, as `- --name=m1`");
-        return new ParsedPodManifest(path, text, image, words, trouble);
+        return new ParsedPodManifest(path, text, image, words, problem);
     }
 
     private static ParsedPodManifest unreadable(String path, String text, String why) {

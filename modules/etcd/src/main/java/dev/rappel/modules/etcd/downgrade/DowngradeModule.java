@@ -87,10 +87,10 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         if (DowngradeProgress.allRun(state, target)) {
             return new Change.None<>(); // the downgrade is already complete
         }
-        List<ClusterProblem> silent = DowngradeProgress.silent(state);
-        if (!silent.isEmpty()) {
+        List<ClusterProblem> unresponsive = DowngradeProgress.unresponsive(state);
+        if (!unresponsive.isEmpty()) {
             return new Change.Blocked<>(
-                    ClusterProblem.seen(silent), ClusterProblem.help(silent), Change.Lifted.BY_ACTS);
+                    ClusterProblem.seen(unresponsive), ClusterProblem.help(unresponsive), Change.Lifted.BY_ACTS);
         }
         Optional<String> other = DowngradeProgress.target(state).filter(t -> !DowngradeProgress.is(t, target));
         if (other.isPresent()) {

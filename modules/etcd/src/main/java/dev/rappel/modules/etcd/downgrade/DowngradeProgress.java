@@ -15,7 +15,7 @@ final class DowngradeProgress {
 
     /** Returns the unmet conditions for restarting the members with the target version. */
     static List<ClusterProblem> untilEnabled(ClusterState state, MinorVersion target) {
-        List<ClusterProblem> found = silent(state);
+        List<ClusterProblem> found = unresponsive(state);
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
             if (status.downgrade().filter(d -> isEnabled(d, target)).isEmpty() && !is(status.version(), target)) {
@@ -37,7 +37,7 @@ final class DowngradeProgress {
 
     /** Returns the unmet conditions for the downgrade to be finished. */
     static List<ClusterProblem> untilFinished(ClusterState state, MinorVersion target) {
-        List<ClusterProblem> found = silent(state);
+        List<ClusterProblem> found = unresponsive(state);
         for (MemberReport.Answered a : state.answered()) {
             if (!is(a.status().version(), target)) {
                 found.add(new ClusterProblem(
@@ -84,7 +84,7 @@ final class DowngradeProgress {
     }
 
     static boolean allRun(ClusterState state, MinorVersion target) {
-        return state.silent().isEmpty()
+        return state.unresponsive().isEmpty()
                 && state.answered().stream().allMatch(a -> is(a.status().version(), target));
     }
 
@@ -103,9 +103,9 @@ final class DowngradeProgress {
                                 || is(a.status().storage().orElse(""), target)));
     }
 
-    static List<ClusterProblem> silent(ClusterState state) {
+    static List<ClusterProblem> unresponsive(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
-        state.silent().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
+        state.unresponsive().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
         return found;
     }
 

@@ -237,7 +237,7 @@ final class DowngradeSwitch {
                 .distinct()
                 .toList();
         List<ClusterProblem> found = new ArrayList<>();
-        if (minors.size() == 1 && state.silent().isEmpty()) {
+        if (minors.size() == 1 && state.unresponsive().isEmpty()) {
             state.answered().stream()
                     .filter(a -> !DowngradeProgress.is(a.clusterVersion(), minors.getFirst())
                             || (DowngradeProgress.reportsStorageVersion(

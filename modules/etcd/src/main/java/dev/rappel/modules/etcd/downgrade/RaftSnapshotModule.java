@@ -117,13 +117,13 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
             return new Change.None<>();
         }
         String hosts = String.join(", ", state.without);
-        List<String> silent =
-                state.cluster.silent().stream().map(MemberReport::host).toList();
+        List<String> unresponsive =
+                state.cluster.unresponsive().stream().map(MemberReport::host).toList();
         List<String> others = state.cluster.answered().stream()
                 .filter(a -> !DowngradeProgress.is(a.status().version(), OLD.next()))
                 .map(MemberReport::host)
                 .toList();
-        if (!silent.isEmpty() || !others.isEmpty()) {
+        if (!unresponsive.isEmpty() || !others.isEmpty()) {
             return new Change.Blocked<>(
                     "etcd 3.7.0 to 3.7.3 crash at startup on the log of %s, which has entries written by"
                                     .formatted(hosts)
@@ -133,10 +133,10 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
                                             OLD.next(),
                                             String.join(
                                                     ", ",
-                                                    Stream.concat(silent.stream(), others.stream())
+                                                    Stream.concat(unresponsive.stream(), others.stream())
                                                             .toList()),
-                                            silent.size() + others.size() == 1 ? "does" : "do"),
-                    (silent.isEmpty() ? "" : "start etcd on " + String.join(", ", silent) + " first; or ")
+                                            unresponsive.size() + others.size() == 1 ? "does" : "do"),
+                    (unresponsive.isEmpty() ? "" : "start etcd on " + String.join(", ", unresponsive) + " first; or ")
                             + "roll back to a later 3.7: -e etcd_old_archive=/path/to/etcd-v3.7.4-linux-amd64.tar.gz",
                     Change.Lifted.BY_ACTS);
         }

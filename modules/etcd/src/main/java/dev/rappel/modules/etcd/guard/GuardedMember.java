@@ -133,11 +133,11 @@ record GuardedMember(
     /** Why a member did not return the member list. */
     private record Problem(MemberReason reason, String text) {
         static Problem of(ClusterState state, HostAccess host) {
-            Optional<Problem> silent = state.silent().stream()
+            Optional<Problem> unresponsive = state.unresponsive().stream()
                     .filter(report -> report.host().equals(host.name()))
                     .map(report -> new Problem(report.reason(), report.why()))
                     .findFirst();
-            return silent.or(() -> state.on(host.name())
+            return unresponsive.or(() -> state.on(host.name())
                             .map(answered -> answered.status().leader() == 0
                                     ? new Problem(MemberReason.NO_LEADER, "it has no leader")
                                     : answered.readFailure()

@@ -21,7 +21,7 @@ import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.VersionLink;
@@ -91,12 +91,12 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         List<String> parameters = new ArrayList<>(List.of(member.unit()));
         // Until the member has been restarted, a backup may be the only copy of what it runs with.
         parameters.add(member.runsOldConfig() ? "keep-backups" : "list-backups");
-        for (Program program : member.programs().values()) {
-            parameters.add(program.path());
-            program.link().map(VersionLink::path).ifPresent(parameters::add);
+        for (Binary binary : member.binaries().values()) {
+            parameters.add(binary.path());
+            binary.link().map(VersionLink::path).ifPresent(parameters::add);
         }
         // A kept etcdutl may outlive the installed one, which 3.4 does not have.
-        Optional.ofNullable(member.programs().get("etcd"))
+        Optional.ofNullable(member.binaries().get("etcd"))
                 .ifPresent(etcd -> parameters.add(
                         Path.of(etcd.path()).resolveSibling("etcdutl").toString()));
         parameters.add("--");

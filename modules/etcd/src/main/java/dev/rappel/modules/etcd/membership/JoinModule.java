@@ -250,8 +250,8 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                 host.upload(new Upload(
                         content,
                         copy.to(),
-                        copy.rights().mode(),
-                        Optional.of(copy.rights().owner())));
+                        copy.permissions().mode(),
+                        Optional.of(copy.permissions().owner())));
             } finally {
                 Files.deleteIfExists(file);
             }

@@ -228,7 +228,7 @@ record JoinPlanner(
     private static void checkConfig(
             HostAccess source, DiscoveredMember member, NewMemberConfig written, MinorVersion minor)
             throws Failure, InterruptedException {
-        String binary = Objects.requireNonNull(member.programs().get("etcd")).path();
+        String binary = Objects.requireNonNull(member.binaries().get("etcd")).path();
         Optional<String> problem = ConfigValidator.problem(source, binary, written.config(), minor, written.flags());
         if (problem.isPresent()) {
             throw refused(

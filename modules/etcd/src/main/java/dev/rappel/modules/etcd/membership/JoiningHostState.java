@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param user whether the member's user exists
  * @param files the SHA-256 of each file, by path
  */
-record JoiningHostState(boolean user, Map<String, String> files, Set<String> folders) {
+record JoiningHostState(boolean user, Map<String, String> files, Set<String> directories) {
     private static final int SHA256_LENGTH = 64;
 
     /**
@@ -27,7 +27,7 @@ record JoiningHostState(boolean user, Map<String, String> files, Set<String> fol
         String[] arguments = Stream.concat(Stream.of(user), paths.stream()).toArray(String[]::new);
         boolean known = false;
         Map<String, String> files = new HashMap<>();
-        Set<String> folders = new HashSet<>();
+        Set<String> directories = new HashSet<>();
         String script = ScriptFactory.text(JoiningHostState.class, "present.sh");
         for (String line :
                 host.run(ScriptFactory.reading(script, arguments)).out().lines().toList()) {
@@ -35,10 +35,10 @@ record JoiningHostState(boolean user, Map<String, String> files, Set<String> fol
             switch (line.substring(0, line.indexOf(' '))) {
                 case "user" -> known = true;
                 case "file" -> files.put(rest.substring(SHA256_LENGTH + 1), rest.substring(0, SHA256_LENGTH));
-                default -> folders.add(rest);
+                default -> directories.add(rest);
             }
         }
-        return new JoiningHostState(known, files, folders);
+        return new JoiningHostState(known, files, directories);
     }
 
     /** Whether a file has this content. */

@@ -165,7 +165,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         long others = cluster.listed().stream()
                 .filter(m -> !leaving.listed().contains(m))
                 .count();
-        long joining = cluster.silent().stream()
+        long joining = cluster.unresponsive().stream()
                 .map(MemberReport::host)
                 .filter(h -> !leaving.concern(h))
                 .filter(h -> cluster.listed().stream().noneMatch(m -> m.name().equals(h)))

@@ -84,21 +84,21 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                                 .formatted(MembersToRemove.names(List.of(member))),
                         "start it, or add its host to the play; if it is permanently lost, pass -e etcd_remove="
                                 + MembersToRemove.name(member));
-            case LostMemberSearch.Named(var lost, int others, int well, int needed)
-            when well < needed ->
+            case LostMemberSearch.Named(var lost, int others, int healthy, int needed)
+            when healthy < needed ->
                 new Change.Blocked<>(
                         "%d of the other %d voters are serving, but %d are needed to remove %s"
-                                .formatted(well, others, needed, MembersToRemove.names(lost)),
+                                .formatted(healthy, others, needed, MembersToRemove.names(lost)),
                         "start the other voters first; if they are permanently lost, restore the cluster from a snapshot:"
                                 + " etcd-restore.yml");
-            case LostMemberSearch.Named(var lost, int others, int well, int _) ->
+            case LostMemberSearch.Named(var lost, int others, int healthy, int _) ->
                 new Change.Some<>(
                         lost.stream()
                                 .map(m -> Act.quiet(
                                                 Act.Kind.REMOVE,
                                                 "member " + MembersToRemove.names(List.of(m)),
                                                 "not serving on any host of this play; %d of %d other voters are serving"
-                                                        .formatted(well, others))
+                                                        .formatted(healthy, others))
                                         .having(List.of(new PlannedMemberRemoval(m.id()))))
                                 .toList(),
                         NONE,

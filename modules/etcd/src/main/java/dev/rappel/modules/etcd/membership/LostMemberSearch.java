@@ -64,10 +64,10 @@ public sealed interface LostMemberSearch {
         }
         List<ListedMember> others =
                 cluster.voters().stream().filter(m -> !lost.contains(m)).toList();
-        int away = (int) others.stream()
+        int unavailable = (int) others.stream()
                 .filter(m -> MembersToRemove.isUnavailable(m, cluster))
                 .count();
         return new Named(
-                lost, others.size(), others.size() - away, cluster.voters().size() / 2 + 1);
+                lost, others.size(), others.size() - unavailable, cluster.voters().size() / 2 + 1);
     }
 }

@@ -34,18 +34,18 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Permissions>
         String[] arguments = Stream.concat(Stream.of(member.property("User"), member.property("Group")), paths.stream())
                 .toArray(String[]::new);
         Optional<List<String>> user = Optional.empty();
-        Map<String, Permissions> rights = new HashMap<>();
+        Map<String, Permissions> permissions = new HashMap<>();
         String script = ScriptFactory.text(MemberFileOwnership.class, "source.sh");
         for (String line :
                 host.run(ScriptFactory.reading(script, arguments)).out().lines().toList()) {
             String[] part = line.split(" ", 4);
             if (part[0].equals("path")) {
-                rights.put(part[3], new Permissions(part[1], part[2]));
+                permissions.put(part[3], new Permissions(part[1], part[2]));
             } else {
                 user = Optional.of(List.of(line.substring("user ".length()).split(":", 4)));
             }
         }
-        return new MemberFileOwnership(user, rights);
+        return new MemberFileOwnership(user, permissions);
     }
 
     /** The permissions of a file, or the defaults if the source host has no such file. */

@@ -43,13 +43,13 @@ record MemberLocator(
         if (names.isEmpty()) {
             return leaving;
         }
-        Set<String> silent = cluster.silent().stream()
+        Set<String> unresponsive = cluster.unresponsive().stream()
                 .filter(report -> report.reason() != MemberReason.HOST_UNREACHABLE)
                 .map(MemberReport::host)
                 .collect(Collectors.toSet());
         Set<String> stoppedHosts = new HashSet<>();
         for (HostAccess candidate : host.partitionHosts()) {
-            if (silent.contains(candidate.name())
+            if (unresponsive.contains(candidate.name())
                     && !leaving.concern(candidate.name())
                     && ranLeavingMember(candidate, leaving)) {
                 stoppedHosts.add(candidate.name());

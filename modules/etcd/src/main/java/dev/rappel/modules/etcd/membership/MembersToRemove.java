@@ -61,14 +61,14 @@ record MembersToRemove(
             unknown = matches.isEmpty() ? Optional.of(name) : unknown;
         }
         // An unknown name is either an already removed member or a typo.
-        List<ListedMember> silent = cluster.listed().stream()
+        List<ListedMember> unresponsive = cluster.listed().stream()
                 .filter(m -> isUnavailable(m, cluster) && !found.contains(m))
                 .filter(m -> !learnerHosts.containsKey(m.id()))
                 .toList();
-        if (unknown.isPresent() && !silent.isEmpty()) {
+        if (unknown.isPresent() && !unresponsive.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "no member is named " + unknown.get())
-                    .why("not serving: " + names(silent))
-                    .help("use the name from the member list: -e etcd_remove=" + name(silent.getFirst()));
+                    .why("not serving: " + names(unresponsive))
+                    .help("use the name from the member list: -e etcd_remove=" + name(unresponsive.getFirst()));
         }
         return new MembersToRemove(names, found, cluster, learnerHosts, Set.of());
     }

@@ -242,7 +242,7 @@ final class NewMemberSetup {
         paths.addAll(references.logs());
         paths.addAll(links.keySet());
         paths.addAll(notGiven.keySet());
-        member.programs().values().forEach(p -> paths.add(p.path()));
+        member.binaries().values().forEach(p -> paths.add(p.path()));
         JoiningHostState hostState = JoiningHostState.of(host, member.property("User"), paths);
         checkCertificates(hostState);
         DeniedPaths denied = checkAccess(sourceOwnership, hostState);
@@ -280,16 +280,16 @@ final class NewMemberSetup {
         for (String log : references.logs()) {
             if (sourceOwnership.permissions().containsKey(log)
                     && !hostState.files().containsKey(log)) {
-                MemberFileOwnership.Permissions rights = sourceOwnership.of(log);
+                MemberFileOwnership.Permissions permissions = sourceOwnership.of(log);
                 acts.add(Act.quiet(
                         Act.Kind.CREATE,
                         log,
-                        "empty log file, " + rights.describe(),
+                        "empty log file, " + permissions.describe(),
                         new Step.Put(new Upload(
                                 FileContent.Inline.of(new Value.Text("")),
                                 log,
-                                rights.mode(),
-                                Optional.of(rights.owner())))));
+                                permissions.mode(),
+                                Optional.of(permissions.owner())))));
             }
         }
         links.forEach((name, to) -> {
@@ -302,9 +302,9 @@ final class NewMemberSetup {
             }
         });
         // Sorted, because a saved plan is compared with the acts of the run.
-        new TreeMap<>(member.programs()).forEach((_, program) -> {
-            if (!hostState.has(program.path(), program.sha256()) || denied.contains(program.path())) {
-                acts.add(copyBinary(program));
+        new TreeMap<>(member.binaries()).forEach((_, binary) -> {
+            if (!hostState.has(binary.path(), binary.sha256()) || denied.contains(binary.path())) {
+                acts.add(copyBinary(binary));
             }
         });
         return acts;
@@ -341,7 +341,7 @@ final class NewMemberSetup {
         Collection<DeniedPaths.Requirement> requirements = requirements();
         DeniedPaths denied = DeniedPaths.find(host, source, user, group, requirements);
         Set<String> installable = paths();
-        member.programs().values().forEach(program -> installable.add(program.path()));
+        member.binaries().values().forEach(binary -> installable.add(binary.path()));
         List<DeniedPaths.Requirement> blocked = requirements.stream()
                 .filter(r -> denied.others().contains(r.path()) && !installable.contains(r.path()))
                 .toList();
@@ -377,7 +377,7 @@ final class NewMemberSetup {
         binaryFiles.forEach((path, file) -> all.add(new DeniedPaths.Requirement(path, "r", file.like())));
         references.identity().forEach(like -> all.add(new DeniedPaths.Requirement(mapping.path(like), "r", like)));
         references.logs().forEach(log -> all.add(new DeniedPaths.Requirement(log, "w", log)));
-        member.programs().values().forEach(p -> all.add(new DeniedPaths.Requirement(p.path(), "x", p.path())));
+        member.binaries().values().forEach(p -> all.add(new DeniedPaths.Requirement(p.path(), "x", p.path())));
         Stream.of(references.dataDir(), references.path("wal-dir"))
                 .flatMap(Optional::stream)
                 .forEach(like -> all.add(new DeniedPaths.Requirement(mapping.path(like), "rwx", like)));
@@ -417,11 +417,11 @@ final class NewMemberSetup {
         List<String> described = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
         directories.forEach((path, like) -> {
-            if (!hostState.folders().contains(path)) {
-                MemberFileOwnership.Permissions rights = sourceOwnership.ofDirectory(like);
+            if (!hostState.directories().contains(path)) {
+                MemberFileOwnership.Permissions permissions = sourceOwnership.ofDirectory(like);
                 created.add(path);
-                described.add(rights.describe());
-                arguments.addAll(List.of(rights.mode(), rights.owner(), path));
+                described.add(permissions.describe());
+                arguments.addAll(List.of(permissions.mode(), permissions.owner(), path));
             }
         });
         return created.isEmpty()
@@ -435,15 +435,15 @@ final class NewMemberSetup {
                                 arguments.toArray(String[]::new))));
     }
 
-    private Act file(String path, NewFile file, MemberFileOwnership.Permissions rights) {
-        Step put = new Step.Put(new Upload(file.content(), path, rights.mode(), Optional.of(rights.owner())));
+    private Act file(String path, NewFile file, MemberFileOwnership.Permissions permissions) {
+        Step put = new Step.Put(new Upload(file.content(), path, permissions.mode(), Optional.of(permissions.owner())));
         String from = file.content() instanceof FileContent.Local(var local, var _, var _)
                 ? "from " + local
                 : "as on " + source.name();
         return new Act(
                         Act.Kind.CREATE,
                         path,
-                        from + (file.changed() ? ", with its own names and addresses, " : ", ") + rights.describe(),
+                        from + (file.changed() ? ", with its own names and addresses, " : ", ") + permissions.describe(),
                         file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
                         false,
                         List.of(put))
@@ -451,16 +451,16 @@ final class NewMemberSetup {
                 .having(file.changed() ? List.of(Approval.CONTENT_KNOWN_LATER) : List.of());
     }
 
-    private Act copyBinary(DiscoveredMember.Program program) {
-        MemberFileOwnership.Permissions rights = new MemberFileOwnership.Permissions("755", "root:root");
+    private Act copyBinary(DiscoveredMember.Binary binary) {
+        MemberFileOwnership.Permissions permissions = new MemberFileOwnership.Permissions("755", "root:root");
         return Act.quiet(
                         Act.Kind.CREATE,
-                        program.path(),
-                        program.version().map(v -> v.written() + ", ").orElse("")
+                        binary.path(),
+                        binary.version().map(v -> v.written() + ", ").orElse("")
                                 + "as on "
                                 + source.name()
                                 + ", "
-                                + rights.describe())
-                .having(List.of(new JoinStep.CopyFile(source.name(), program.path(), program.path(), rights)));
+                                + permissions.describe())
+                .having(List.of(new JoinStep.CopyFile(source.name(), binary.path(), binary.path(), permissions)));
     }
 }

@@ -18,9 +18,9 @@ import java.util.Optional;
  *
  * @param host the new host
  * @param certificate the certificate that the member will present, with its {@code key}
- * @param authorities the CAs with which the member verifies its peers; empty if it does not verify them
+ * @param caCertificates the CAs with which the member verifies its peers; empty if it does not verify them
  */
-record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader key, Optional<PemReader> authorities) {
+record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader key, Optional<PemReader> caCertificates) {
     private static final String RENEW = "use a CA that the members trust to issue a new certificate for ";
 
     /**
@@ -55,7 +55,7 @@ record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader ke
     void checkOutgoing(List<String> peerUrls, List<ListedMember> others) throws Failure, InterruptedException {
         List<X509Certificate> chain = chain();
         List<X509Certificate> trusted =
-                authorities.isPresent() ? authorities.get().certificates() : List.of();
+                caCertificates.isPresent() ? caCertificates.get().certificates() : List.of();
         PeerHandshake handshake = new PeerHandshake(chain, key.privateKey(), trusted);
         for (ListedMember other : others) {
             Optional<PeerHandshake.Refusal> refusal = handshake.with(host, other);

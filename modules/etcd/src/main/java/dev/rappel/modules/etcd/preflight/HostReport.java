@@ -11,7 +11,7 @@ import java.util.Optional;
  * The preflight findings for one host.
  *
  * @param member empty if discovery failed
- * @param trouble why discovery failed
+ * @param problem why discovery failed
  * @param packaged its binaries that belong to packages
  * @param files problems with the files that the member opens at startup
  * @param ahead how many seconds its clock is ahead of the controller's
@@ -20,7 +20,7 @@ import java.util.Optional;
 record HostReport(
         String host,
         Optional<DiscoveredMember> member,
-        Optional<ClusterProblem> trouble,
+        Optional<ClusterProblem> problem,
         List<PackagedBinary> packaged,
         List<HostProblem> files,
         double ahead,

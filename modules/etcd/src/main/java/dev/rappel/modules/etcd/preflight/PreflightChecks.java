@@ -106,7 +106,7 @@ final class PreflightChecks {
     /** Whether the change is already complete, in which case its blockers no longer matter. */
     private boolean hasArrived() {
         return left(context, args) == 0
-                && context.cluster().silent().isEmpty()
+                && context.cluster().unresponsive().isEmpty()
                 && context.cluster().answered().stream()
                         .allMatch(a -> MinorVersion.parse(a.clusterVersion())
                                         .filter(step.to()::equals)
@@ -136,9 +136,9 @@ final class PreflightChecks {
     private void health() {
         Set<String> reported = new LinkedHashSet<>();
         for (HostReport seen : context.hosts()) {
-            seen.trouble().ifPresent(trouble -> {
+            seen.problem().ifPresent(problem -> {
                 reported.add(seen.host());
-                found.add(trouble);
+                found.add(problem);
             });
             if (seen.member().filter(m -> !m.isUnit()).isPresent()) {
                 reported.add(seen.host());
@@ -173,7 +173,7 @@ final class PreflightChecks {
      */
     private static boolean wasRefused(MemberReport seen) {
         return switch (seen) {
-            case MemberReport.Silent _ -> true;
+            case MemberReport.Unresponsive _ -> true;
             case MemberReport.Answered answered -> answered.readFailure().isPresent();
         };
     }

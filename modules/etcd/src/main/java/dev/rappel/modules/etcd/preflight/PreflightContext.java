@@ -98,9 +98,9 @@ record PreflightContext(
             Optional<VersionNumber> offered = ArchiveVersionReader.of(archive.get());
             return new PreflightContext(hosts, cluster, account, pending, machine, offered, Optional.empty());
         } catch (Failure e) {
-            ClusterProblem trouble = new ClusterProblem("the release", e.getMessage(), e.help());
+            ClusterProblem problem = new ClusterProblem("the release", e.getMessage(), e.help());
             return new PreflightContext(
-                    hosts, cluster, account, pending, Optional.empty(), Optional.empty(), Optional.of(trouble));
+                    hosts, cluster, account, pending, Optional.empty(), Optional.empty(), Optional.of(problem));
         }
     }
 
@@ -127,8 +127,8 @@ record PreflightContext(
                     member.clock() - (before + took / 2),
                     took / 2);
         } catch (Failure e) {
-            ClusterProblem trouble = new ClusterProblem(host.name(), e.getMessage(), e.help());
-            return new HostReport(host.name(), Optional.empty(), Optional.of(trouble), List.of(), List.of(), 0, 0);
+            ClusterProblem problem = new ClusterProblem(host.name(), e.getMessage(), e.help());
+            return new HostReport(host.name(), Optional.empty(), Optional.of(problem), List.of(), List.of(), 0, 0);
         }
     }
 

@@ -141,9 +141,9 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     @Override
     public Change<State> diff(State state, ModuleCall<RestoreArguments> call) {
         MemberToRestore member = state.member;
-        Optional<ClusterProblem> hindrance = member.blocker();
-        if (hindrance.isPresent()) {
-            return new Change.Blocked<>(hindrance.get().seen(), hindrance.get().help());
+        Optional<ClusterProblem> blocker = member.blocker();
+        if (blocker.isPresent()) {
+            return new Change.Blocked<>(blocker.get().seen(), blocker.get().help());
         }
         if (!state.splits.isEmpty()) {
             return new Change.Blocked<>(ClusterProblem.seen(state.splits), ClusterProblem.help(state.splits));

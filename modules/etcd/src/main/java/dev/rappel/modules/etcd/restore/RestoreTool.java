@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Map;
 import java.util.Optional;
@@ -25,13 +25,13 @@ final class RestoreTool {
     }
 
     private static Optional<String> find(DiscoveredMember member, String name, MinorVersion minor) {
-        Optional<Program> program = Optional.ofNullable(member.programs().get(name));
-        Stream<String> installed = program
+        Optional<Binary> binary = Optional.ofNullable(member.binaries().get(name));
+        Stream<String> installed = binary
                 .filter(p ->
                         p.version().map(MinorVersion::of).filter(minor::equals).isPresent())
-                .map(Program::path)
+                .map(Binary::path)
                 .stream();
-        Stream<String> kept = program.stream()
+        Stream<String> kept = binary.stream()
                 .flatMap(p -> p.kept().stream()
                         .filter(version -> MinorVersion.of(version).equals(minor))
                         .map(version -> p.path() + "." + version));

@@ -34,7 +34,7 @@ final class MemberHttpConnections {
     }
 
     private static HttpConnection.Failures failures(RpcFailureExplainer explainer) {
-        return (path, why, trouble) -> trouble.map(t -> explainer.unreachable("answer GET " + path, t))
+        return (path, why, error) -> error.map(t -> explainer.unreachable("answer GET " + path, t))
                 .orElseGet(() -> Failure.of(Failure.Kind.FAILED, explainer.member() + " did not respond to GET " + path)
                         .why(why));
     }

@@ -26,11 +26,11 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
      * The state of this run's snapshot.
      *
      * @param taken the snapshot's result fields; empty until the snapshot is taken
-     * @param trouble the verification error, if any
+     * @param error the verification error, if any
      * @param noPlace the reason that the snapshot cannot be saved in the directory, if any; checked only before it is
      *     taken
      */
-    public record State(Optional<Value.MapValue> taken, Optional<String> trouble, Optional<String> noPlace) {}
+    public record State(Optional<Value.MapValue> taken, Optional<String> error, Optional<String> noPlace) {}
 
     public static final ModuleSpec<SnapshotArguments> SPEC = ModuleSpec.of(
                     "etcd.snapshot", SnapshotArguments.class, """
@@ -104,8 +104,8 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
             return new Change.Blocked<>(
                     state.noPlace.get(),
                     "set the task's `folder` to another directory; with the bundled playbooks, use -e etcd_backups=…");
-        } else if (state.trouble.isPresent()) {
-            return new Change.Blocked<>("the snapshot is corrupt: " + state.trouble.get(), "take another one");
+        } else if (state.error.isPresent()) {
+            return new Change.Blocked<>("the snapshot is corrupt: " + state.error.get(), "take another one");
         } else if (state.taken.isPresent()) {
             return new Change.None<>();
         }

@@ -30,7 +30,7 @@ final class RenewalPlanTest {
     private static final Duration LONG = Duration.ofDays(300);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private TestAuthority old;
     private TestAuthority next;
@@ -89,7 +89,7 @@ final class RenewalPlanTest {
         give("a", newA);
         give("b", newB);
         String authority = next.certificate();
-        Files.writeString(folder.resolve("ca.pem"), authority);
+        Files.writeString(directory.resolve("ca.pem"), authority);
         assertThat(renewal(true).step()).isEqualTo(RenewalStep.TRUST);
 
         FileContent both = member("a", a).changes(RenewalStep.TRUST).getFirst().content();
@@ -117,7 +117,7 @@ final class RenewalPlanTest {
         trusted += next.certificate();
         a = good(next, "a");
         give("a", a);
-        Files.writeString(folder.resolve("ca.pem"), trusted.substring(trusted.lastIndexOf("-----BEGIN")));
+        Files.writeString(directory.resolve("ca.pem"), trusted.substring(trusted.lastIndexOf("-----BEGIN")));
         assertThat(problems(true)).contains("still signed by the old CA");
     }
 
@@ -134,7 +134,7 @@ final class RenewalPlanTest {
         assertThat(problems(false)).contains("is not valid for a, the member's address");
         give("a", new Identity(good(old, "a").certificate(), b.key()));
         assertThat(problems(false)).contains("do not match");
-        Files.delete(folder.resolve("a/peer-key.pem"));
+        Files.delete(directory.resolve("a/peer-key.pem"));
         assertThat(problems(false)).contains("the host's current key do not match");
     }
 
@@ -153,7 +153,7 @@ final class RenewalPlanTest {
     @Test
     void files_of_the_same_name_are_told_apart_by_their_paths() throws Exception {
         give("a", good(old, "a"));
-        Path whole = folder.resolve("a/pki/peer.pem");
+        Path whole = directory.resolve("a/pki/peer.pem");
         Files.createDirectories(whole.getParent());
         Files.writeString(whole, a.certificate());
         assertThat(member("a", a).newFiles("peer-cert-file").orElseThrow().name())
@@ -162,7 +162,7 @@ final class RenewalPlanTest {
 
     @Test
     void a_link_has_the_name_that_the_option_says() throws Exception {
-        Path own = Files.createDirectories(folder.resolve("a"));
+        Path own = Files.createDirectories(directory.resolve("a"));
         Files.writeString(own.resolve("current.pem"), a.certificate());
         assertThat(member("a", a).newFiles()).containsOnlyKeys("peer-cert-file");
     }
@@ -181,7 +181,7 @@ final class RenewalPlanTest {
     void an_expired_ca_is_replaced_together_with_the_certificates() throws Exception {
         trusted = old.expiredCertificate();
         String authority = next.certificate();
-        Files.writeString(folder.resolve("ca.pem"), authority);
+        Files.writeString(directory.resolve("ca.pem"), authority);
         give("a", good(next, "a"));
         assertThat(problems(false)).contains("still signed by the old CA");
         give("b", good(next, "b"));
@@ -216,7 +216,7 @@ final class RenewalPlanTest {
     @Test
     void an_expired_ca_that_is_left_in_a_bundle_causes_no_outage() throws Exception {
         trusted += new TestAuthority("older").expiredCertificate();
-        Files.writeString(folder.resolve("ca.pem"), next.certificate());
+        Files.writeString(directory.resolve("ca.pem"), next.certificate());
         give("a", good(next, "a"));
         give("b", good(next, "b"));
         assertThat(renewal(false).step()).isEqualTo(RenewalStep.TRUST);
@@ -231,7 +231,7 @@ final class RenewalPlanTest {
     }
 
     private void give(String host, Identity identity) throws Exception {
-        Path own = Files.createDirectories(folder.resolve(host));
+        Path own = Files.createDirectories(directory.resolve(host));
         Files.writeString(own.resolve("peer.pem"), identity.certificate());
         Files.writeString(own.resolve("peer-key.pem"), identity.key());
     }
@@ -241,7 +241,7 @@ final class RenewalPlanTest {
         files.put("peer-cert-file", file("/pki/peer.pem", identity.certificate()));
         files.put("peer-trusted-ca-file", file("/pki/ca.pem", trusted));
         files.put("peer-key-file", file("/pki/peer-key.pem", identity.key()));
-        return RenewedMember.of(new MemberTlsFiles(host, discovered(host), files), folder);
+        return RenewedMember.of(new MemberTlsFiles(host, discovered(host), files), directory);
     }
 
     private static HostFile file(String path, String text) {

@@ -15,7 +15,7 @@ final class DefaultMembersTest {
     @Test
     void an_empty_default_member_is_a_host_without_a_member() {
         ClusterState state = ignoringEmpty(REAL, single("h2", 2, "http://localhost:2380", 1));
-        assertThat(state.silent()).extracting(MemberReport::host).containsExactly("h2");
+        assertThat(state.unresponsive()).extracting(MemberReport::host).containsExactly("h2");
         assertThat(ClusterHealthCheck.findings(state)).isEqualTo(ClusterHealthCheck.nonMemberHosts(state));
     }
 
@@ -28,10 +28,10 @@ final class DefaultMembersTest {
 
     @Test
     void other_single_members_are_left_alone() {
-        assertThat(ignoringEmpty(single("h2", 2, "http://localhost:2380", 1)).silent())
+        assertThat(ignoringEmpty(single("h2", 2, "http://localhost:2380", 1)).unresponsive())
                 .isEmpty();
         assertThat(ignoringEmpty(REAL, single("h2", 2, "http://10.0.0.2:2380", 1))
-                        .silent())
+                        .unresponsive())
                 .isEmpty();
     }
 

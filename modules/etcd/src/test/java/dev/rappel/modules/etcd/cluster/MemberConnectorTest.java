@@ -63,27 +63,27 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void reads_process_options_with_an_old_systemd(@TempDir Path folder) throws Exception {
+    void reads_process_options_with_an_old_systemd(@TempDir Path directory) throws Exception {
         Map<String, String> exported = Map.of("ETCD_NAME", "one");
-        try (UnitHere host = new UnitHere(folder.toRealPath(), exported, "--data-dir=data")) {
+        try (UnitHere host = new UnitHere(directory.toRealPath(), exported, "--data-dir=data")) {
             host.reportProgress();
             RunningMemberOptions running = RunningMemberOptions.of(host, "etcd");
             assertThat(running.option("name")).contains("one");
-            assertThat(running.dataDir()).isEqualTo(folder.toRealPath() + "/data");
+            assertThat(running.dataDir()).isEqualTo(directory.toRealPath() + "/data");
         }
     }
 
     @Test
     void ignores_a_mapping_that_only_holds_an_anchor(@TempDir Path temporary) throws Exception {
-        Path folder = temporary.toRealPath();
-        Files.writeString(folder.resolve("etcd.yml"), """
+        Path directory = temporary.toRealPath();
+        Files.writeString(directory.resolve("etcd.yml"), """
             x-tls: &tls
               cert-file: /peer.pem
             peer-transport-security:
               <<: *tls
               client-cert-auth: true
             """);
-        try (UnitHere host = new UnitHere(folder, Map.of(), "--config-file=etcd.yml")) {
+        try (UnitHere host = new UnitHere(directory, Map.of(), "--config-file=etcd.yml")) {
             RunningMemberOptions running = RunningMemberOptions.of(host, "etcd");
             assertThat(running.peerCertificate()).contains("/peer.pem");
             assertThat(running.certificate()).isEmpty();
@@ -91,9 +91,9 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void finds_etcd_behind_a_wrapper_and_fails_if_there_is_none(@TempDir Path folder) throws Exception {
+    void finds_etcd_behind_a_wrapper_and_fails_if_there_is_none(@TempDir Path directory) throws Exception {
         String url = "--listen-client-urls=http://127.0.0.1:4001";
-        try (UnitHere host = new UnitHere(folder.toRealPath(), Map.of(), url)) {
+        try (UnitHere host = new UnitHere(directory.toRealPath(), Map.of(), url)) {
             Process log = new ProcessBuilder("cat").start();
             host.wraps(log, host.process());
             assertThat(MemberConnector.advertised(RunningMemberOptions.of(host, "etcd"))

@@ -163,7 +163,7 @@ final class QuorumGuardTest {
     void no_member_may_stop_without_a_member_list() {
         assertThat(QuorumGuard.judge(
                         new ClusterState(
-                                List.of(new MemberReport.Silent("h1", MemberReason.CONNECTION_REFUSED, "refused", "")),
+                                List.of(new MemberReport.Unresponsive("h1", MemberReason.CONNECTION_REFUSED, "refused", "")),
                                 Map.of()),
                         "h1"))
                 .isInstanceOf(GuardVerdict.Denied.class);
@@ -256,7 +256,7 @@ final class QuorumGuardTest {
 
     private static String helpForStranger(ClusterState state) {
         List<MemberReport> seen = new ArrayList<>(state.reports());
-        seen.add(new MemberReport.Silent("h4", MemberReason.CONNECTION_REFUSED, "no answer", ""));
+        seen.add(new MemberReport.Unresponsive("h4", MemberReason.CONNECTION_REFUSED, "no answer", ""));
         return ClusterProblem.help(ClusterHealthCheck.findings(new ClusterState(seen, Map.of())));
     }
 
@@ -313,7 +313,7 @@ final class QuorumGuardTest {
         return new ClusterState(
                 state.reports().stream()
                         .map(s -> s.host().equals(host)
-                                ? new MemberReport.Silent(
+                                ? new MemberReport.Unresponsive(
                                         host, MemberReason.CONNECTION_REFUSED, "connection refused", "start it")
                                 : s)
                         .toList(),

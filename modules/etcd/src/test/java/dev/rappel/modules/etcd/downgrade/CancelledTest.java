@@ -79,7 +79,7 @@ final class CancelledTest {
     }
 
     static MemberReport dead(int number) {
-        return new MemberReport.Silent("h" + number, MemberReason.NOT_RUNNING, "etcd does not run", "start it");
+        return new MemberReport.Unresponsive("h" + number, MemberReason.NOT_RUNNING, "etcd does not run", "start it");
     }
 
     private static MemberReport enabled(int number) {

@@ -45,13 +45,13 @@ final class ExpiredCertificateTest {
     @TempDir
     private Path temporary;
 
-    private Path folder;
+    private Path directory;
     private KeyPair own;
     private X509Certificate expired;
 
     @BeforeEach
     void certificates() throws Exception {
-        folder = temporary.toRealPath();
+        directory = temporary.toRealPath();
         KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
         KeyPair authority = keys.generateKeyPair();
         own = keys.generateKeyPair();
@@ -78,13 +78,13 @@ final class ExpiredCertificateTest {
     private void written(String name, X509Certificate certificate) throws Exception {
         String text = Base64.getMimeEncoder().encodeToString(certificate.getEncoded());
         Files.writeString(
-                folder.resolve(name), "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
+                directory.resolve(name), "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
     }
 
     private String health(int port, Optional<Path> cacert) throws Exception {
         Map<String, String> environment = Map.of(
                 "ETCD_LISTEN_CLIENT_URLS", "https://127.0.0.1:" + port,
-                "ETCD_CERT_FILE", folder + "/member.pem");
+                "ETCD_CERT_FILE", directory + "/member.pem");
         MemberAccess access = new MemberAccess(
                 "etcd",
                 Optional.empty(),
@@ -94,7 +94,7 @@ final class ExpiredCertificateTest {
                 Optional.empty(),
                 Optional.empty());
         HealthArguments args = new HealthArguments(Duration.ZERO, false, false, false, access);
-        try (UnitHere host = new UnitHere(folder, environment)) {
+        try (UnitHere host = new UnitHere(directory, environment)) {
             return Rounds.diff(host, new HealthModule(), ModuleCall.of(args))
                             instanceof Change.Blocked<HealthModule.State> blocked
                     ? blocked.why() + "\n" + blocked.help()
@@ -110,8 +110,8 @@ final class ExpiredCertificateTest {
     @Test
     void expired_and_expiring_certificates_are_listed() throws Exception {
         Map<String, String> environment =
-                Map.of("ETCD_PEER_CERT_FILE", folder + "/member.pem", "ETCD_PEER_TRUSTED_CA_FILE", "ca.pem");
-        try (UnitHere host = new UnitHere(folder, environment)) {
+                Map.of("ETCD_PEER_CERT_FILE", directory + "/member.pem", "ETCD_PEER_TRUSTED_CA_FILE", "ca.pem");
+        try (UnitHere host = new UnitHere(directory, environment)) {
             assertThat(CertificateExpiryCheck.expiring(host, MemberAccess.DEFAULTS, Duration.ofDays(30)))
                     .satisfiesExactly(
                             own -> assertThat(own).contains("member.pem expired at", "CN=127.0.0.1"),
@@ -134,7 +134,7 @@ final class ExpiredCertificateTest {
         try (SSLServerSocket member = (SSLServerSocket)
                 tls.getServerSocketFactory().createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> greet(member));
-            assertThat(health(member.getLocalPort(), Optional.of(folder.resolve("ca.pem"))))
+            assertThat(health(member.getLocalPort(), Optional.of(directory.resolve("ca.pem"))))
                     .contains("the member's certificate has expired", "renew the member's cert-file");
         }
     }

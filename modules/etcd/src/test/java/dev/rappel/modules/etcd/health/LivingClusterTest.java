@@ -79,8 +79,8 @@ final class LivingClusterTest {
         MemberStatus alone = Otherwise.status(last.status(), 0, false);
         ClusterState state = new ClusterState(
                 List.of(
-                        new MemberReport.Silent("h1", MemberReason.NOT_RUNNING, "away", ""),
-                        new MemberReport.Silent("h2", MemberReason.NOT_RUNNING, "away", ""),
+                        new MemberReport.Unresponsive("h1", MemberReason.NOT_RUNNING, "away", ""),
+                        new MemberReport.Unresponsive("h2", MemberReason.NOT_RUNNING, "away", ""),
                         new MemberReport.Answered(
                                 "h3",
                                 alone,

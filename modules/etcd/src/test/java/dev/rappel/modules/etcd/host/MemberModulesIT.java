@@ -208,10 +208,10 @@ final class MemberModulesIT {
     @Test
     void a_start_fails_when_the_data_exceeds_the_quota() throws Exception {
         boot(ConfigStyle.FLAGS);
-        String folder = "/etc/systemd/system/etcd.service.d";
+        String directory = "/etc/systemd/system/etcd.service.d";
         machine.exec(
                 "mkdir -p %1$s && printf '[Service]\\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=9000\\n' > %1$s/quota.conf && systemctl daemon-reload"
-                        .formatted(folder));
+                        .formatted(directory));
         try {
             MemberRestartModule starts = new MemberRestartModule(BinaryVersionCache.none());
             ModuleCall<MemberRestartArguments> start = ModuleCall.of(start());
@@ -219,7 +219,7 @@ final class MemberModulesIT {
             assertThatThrownBy(() -> starts.act(host, start, change.acts().getFirst()))
                     .hasMessageContaining("n1: alarm NOSPACE");
         } finally {
-            machine.exec("rm " + folder + "/quota.conf && systemctl daemon-reload");
+            machine.exec("rm " + directory + "/quota.conf && systemctl daemon-reload");
         }
     }
 

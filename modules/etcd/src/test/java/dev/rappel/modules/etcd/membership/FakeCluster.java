@@ -56,7 +56,7 @@ final class FakeCluster {
      */
     FakeCluster withStopped(int n, String flags, String discovered) {
         addHost(n, flags, discovered);
-        reports.add(new MemberReport.Silent("h" + n, MemberReason.NOT_RUNNING, "", ""));
+        reports.add(new MemberReport.Unresponsive("h" + n, MemberReason.NOT_RUNNING, "", ""));
         return this;
     }
 

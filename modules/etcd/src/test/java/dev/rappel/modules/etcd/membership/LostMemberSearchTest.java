@@ -134,7 +134,7 @@ final class LostMemberSearchTest {
             String host = "h" + member.id();
             seen.add(
                     away.contains(member.id())
-                            ? new MemberReport.Silent(host, MemberReason.TIMEOUT, "it does not answer", "")
+                            ? new MemberReport.Unresponsive(host, MemberReason.TIMEOUT, "it does not answer", "")
                             : new MemberReport.Answered(
                                     host, status(member.id()), "3.6.0", listed, List.of(), Optional.empty()));
         }

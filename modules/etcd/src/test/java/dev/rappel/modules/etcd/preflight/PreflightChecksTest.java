@@ -224,7 +224,7 @@ final class PreflightChecksTest {
         DiscoveredMember down = TestMember.of("program etcd 00 3.6.14 - /bin/etcd", TestMember.unit(unit));
         hosts.add(new HostReport("h3", Optional.of(down), Optional.empty(), List.of(), List.of(), 0, 0.5));
         List<MemberReport> members = new ArrayList<>(up.cluster().reports().subList(0, 2));
-        members.add(new MemberReport.Silent("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
+        members.add(new MemberReport.Unresponsive("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
         PreflightContext situation = new PreflightContext(
                 hosts,
                 new ClusterState(members, Map.of()),
@@ -252,15 +252,15 @@ final class PreflightChecksTest {
     @Test
     void members_that_require_authentication_are_one_finding() {
         account = AuthStatus.ON;
-        List<MemberReport> silent = List.of("h1", "h2", "h3").stream()
+        List<MemberReport> unresponsive = List.of("h1", "h2", "h3").stream()
                 .<MemberReport>map(
-                        h -> new MemberReport.Silent(h, MemberReason.LOGIN_NEEDED, "user name is empty", "give `user`"))
+                        h -> new MemberReport.Unresponsive(h, MemberReason.LOGIN_NEEDED, "user name is empty", "give `user`"))
                 .toList();
         PreflightContext situation = situation();
         List<ClusterProblem> found = PreflightChecks.of(
                 new PreflightContext(
                         situation.hosts(),
-                        new ClusterState(silent, Map.of()),
+                        new ClusterState(unresponsive, Map.of()),
                         account,
                         pending,
                         Optional.empty(),
@@ -422,7 +422,7 @@ final class PreflightChecksTest {
                 "data - 0 " + (1 << 20) + " - /data",
                 "free " + (free >> 10) + " /data",
                 "room " + (MUCH >> 10) + " /usr/bin"));
-        fixed.ifPresent(folder -> lines.add("fixed " + folder));
+        fixed.ifPresent(directory -> lines.add("fixed " + directory));
         others.forEach(other -> lines.add("other " + other));
         return TestMember.of(lines.toArray(String[]::new));
     }

@@ -28,7 +28,7 @@ final class SnapshotFileTest {
     private static final int PAGE = 4096;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void accepts_an_intact_snapshot() throws Exception {
@@ -172,12 +172,12 @@ final class SnapshotFileTest {
 
     @Test
     void a_gzip_file_is_read_with_the_metadata_of_the_uncompressed_one() throws Exception {
-        Path packed = folder.resolve("snapshot.db.gz");
+        Path packed = directory.resolve("snapshot.db.gz");
         try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
             out.write(signed(withKeys()));
         }
         Files.writeString(
-                folder.resolve("snapshot.db.json"),
+                directory.resolve("snapshot.db.json"),
                 "{\"cluster\":\"c1\",\"sha256\":\"%s\"}".formatted(Sha256.of(withKeys())));
 
         SnapshotSummary snapshot = open(packed);
@@ -208,7 +208,7 @@ final class SnapshotFileTest {
     }
 
     private SnapshotSummary open(Path file) throws Exception {
-        return new SnapshotReader(folder.resolve("copies"))
+        return new SnapshotReader(directory.resolve("copies"))
                 .open(new FileContent.Local(file, Sha256.of(file), Files.size(file)));
     }
 
@@ -256,7 +256,7 @@ final class SnapshotFileTest {
     }
 
     private Path write(byte[] bytes) throws Exception {
-        return Files.write(folder.resolve("snapshot.db"), bytes);
+        return Files.write(directory.resolve("snapshot.db"), bytes);
     }
 
     private static byte[] signed(byte[] database) throws Exception {

@@ -15,19 +15,19 @@ final class SnapshotRetentionTest {
     private static final String STEM = "etcd-9";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path snapshot(String time, long revision, String version) throws IOException {
-        Path file = folder.resolve(STEM + "-" + time + "-" + revision + ".db");
+        Path file = directory.resolve(STEM + "-" + time + "-" + revision + ".db");
         Files.writeString(file, "");
         Files.writeString(
-                folder.resolve(file.getFileName() + ".json"),
+                directory.resolve(file.getFileName() + ".json"),
                 "{\"revision\": %d, \"cluster_version\": \"%s\"}".formatted(revision, version));
         return file;
     }
 
     private List<Path> kept() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(f -> f.toString().endsWith(".db")).toList();
         }
     }

@@ -47,7 +47,7 @@ final class DefragModuleTest {
         try {
             ModuleCall<DefragArguments> call = call("http://127.0.0.1:" + server.getPort());
             var look = (ObservationMethod.Direct<DefragModule.State>) new DefragModule().observe(call);
-            assertThat(new DefragModule().diff(look.look().at(new LocalHost()), call))
+            assertThat(new DefragModule().diff(look.observer().at(new LocalHost()), call))
                     .isInstanceOf(Change.None.class);
         } finally {
             server.shutdownNow();

@@ -20,7 +20,7 @@ public final class ArchiveArchitectureReader {
      * @throws Failure of kind INVALID if the archive is not an etcd release
      */
     public static String of(FileContent.Local archive, LocalReleaseCache releases) throws Failure {
-        FileContent.Local binary = releases.of(archive).programs().get("etcd");
+        FileContent.Local binary = releases.of(archive).binaries().get("etcd");
         try {
             byte[] header = new byte[0];
             if (binary != null) {

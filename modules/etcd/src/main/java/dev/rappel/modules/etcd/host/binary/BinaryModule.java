@@ -18,7 +18,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
@@ -79,7 +79,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> {
             DiscoveredMember member = discovery.answer(unit, reply);
             Optional<BinaryState> before = call.args().back() ? before(member, call) : Optional.empty();
-            return before.isPresent() ? before.get() : programs(member).wanted(member, call);
+            return before.isPresent() ? before.get() : binaries(member).wanted(member, call);
         });
     }
 
@@ -91,7 +91,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                 : BinaryState.before(member, minor);
     }
 
-    private VersionReplacement programs(DiscoveredMember member) {
+    private VersionReplacement binaries(DiscoveredMember member) {
         return switch (member.supervisor()) {
             case SystemdUnit _ -> new BinaryReplacement(releases);
             case StaticPod _ -> new ImageReplacement();
@@ -117,8 +117,8 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             return refusal.get().blocked();
         }
         boolean stage = call.args().stage();
-        if (!stage && !state.member().programs().containsKey("etcd")) {
-            return VersionChangeCheck.noProgram(state.member()).blocked();
+        if (!stage && !state.member().binaries().containsKey("etcd")) {
+            return VersionChangeCheck.missingBinary(state.member()).blocked();
         }
         boolean old = !state.outdated().isEmpty();
         Optional<HostProblem> readOnly =
@@ -135,11 +135,11 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         }
         List<Act> acts = new ArrayList<>();
         if (mustStage) {
-            acts.add(programs(state.member()).stage(state, call).having(List.of(new Staged(state.version()))));
+            acts.add(binaries(state.member()).stage(state, call).having(List.of(new Staged(state.version()))));
         }
         if (!stage) {
             for (String name : state.outdated()) {
-                acts.add(programs(state.member()).install(state, name));
+                acts.add(binaries(state.member()).install(state, name));
             }
         }
         etcdutl.map(MissingEtcdutl::install).ifPresent(acts::add);
@@ -149,17 +149,17 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     private BinaryState promised(BinaryState state, boolean active, Optional<MissingEtcdutl> etcdutl) {
-        Map<String, Program> programs = new HashMap<>(state.member().programs());
+        Map<String, Binary> binaries = new HashMap<>(state.member().binaries());
         if (active) {
             state.wanted()
-                    .forEach((name, sha256) -> programs.computeIfPresent(
-                            name, (_, old) -> programs(state.member()).installed(old, sha256, state.version())));
+                    .forEach((name, sha256) -> binaries.computeIfPresent(
+                            name, (_, old) -> binaries(state.member()).installed(old, sha256, state.version())));
         }
-        etcdutl.ifPresent(added -> programs.put(MissingEtcdutl.NAME, added.installed()));
+        etcdutl.ifPresent(added -> binaries.put(MissingEtcdutl.NAME, added.installed()));
         Map<String, Map<String, String>> staged = new HashMap<>(state.member().staged());
         staged.put(state.version(), state.wanted());
         return new BinaryState(
-                state.member().withPrograms(programs, staged), state.version(), state.wanted(), state.kept());
+                state.member().withBinaries(binaries, staged), state.version(), state.wanted(), state.kept());
     }
 
     @Override
@@ -189,24 +189,24 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     /** Caches the digest that the host has just verified, to avoid hashing the file again. */
     private void cacheDigest(Map<String, String> uploadedDigests, String[] fields) {
         if (fields.length == 3 && uploadedDigests.containsKey(fields[0])) {
-            digests.learn(fields[1], uploadedDigests.get(fields[0]), fields[2]);
+            digests.put(fields[1], uploadedDigests.get(fields[0]), fields[2]);
         }
     }
 
     @Override
     public Undo undo(BinaryState before, ModuleCall<BinaryArguments> call, Change.Some<BinaryState> change) {
-        VersionReplacement programs = programs(before.member());
+        VersionReplacement binaries = binaries(before.member());
         List<Step> steps = new ArrayList<>();
         for (Act act : change.acts().reversed()) {
             if (stages(act)) {
                 if (before.staged().isEmpty()) {
-                    steps.addAll(programs.unstage(act));
+                    steps.addAll(binaries.unstage(act));
                 }
                 continue;
             }
-            for (Program old : before.member().programs().values()) {
+            for (Binary old : before.member().binaries().values()) {
                 if (old.path().equals(act.subject())) {
-                    steps.addAll(programs.putBack(before, old));
+                    steps.addAll(binaries.putBack(before, old));
                 }
             }
         }
@@ -229,12 +229,12 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
 
     @Override
     public Value.MapValue result(BinaryState state, ModuleCall<BinaryArguments> call) {
-        Optional<Program> etcd = Optional.ofNullable(state.member().programs().get("etcd"));
+        Optional<Binary> etcd = Optional.ofNullable(state.member().binaries().get("etcd"));
         return new ResultBuilder()
-                .put("path", etcd.map(Program::path).orElse(""))
+                .put("path", etcd.map(Binary::path).orElse(""))
                 .put(
                         "installed",
-                        etcd.flatMap(Program::version)
+                        etcd.flatMap(Binary::version)
                                 .map(VersionNumber::written)
                                 .orElse(""))
                 .put("shared", shared(state.member()))

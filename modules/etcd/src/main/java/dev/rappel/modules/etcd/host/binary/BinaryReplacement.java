@@ -8,7 +8,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.VersionLink;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class BinaryReplacement implements VersionReplacement {
         FileContent.Local archive = archive(call);
         VersionNumber version = ArchiveVersionReader.wanted(archive, call.args().version());
         Map<String, String> wanted = new HashMap<>();
-        releases.of(archive).programs().forEach((name, content) -> {
+        releases.of(archive).binaries().forEach((name, content) -> {
             if (!call.args().back() || wasChanged(member, name)) {
                 wanted.put(name, content.sha256());
             }
@@ -46,7 +46,7 @@ final class BinaryReplacement implements VersionReplacement {
 
     /** Whether the downgrade replaced this binary. A rollback restores only such binaries. */
     private static boolean wasChanged(DiscoveredMember member, String name) {
-        Program installed = member.programs().get(name);
+        Binary installed = member.binaries().get(name);
         return name.equals("etcd") || (installed != null && !installed.kept().isEmpty());
     }
 
@@ -73,19 +73,19 @@ final class BinaryReplacement implements VersionReplacement {
 
     @Override
     public Act stage(BinaryState state, ModuleCall<BinaryArguments> call) {
-        String folder = directory(state);
+        String directory = directory(state);
         List<Step> steps = new ArrayList<>();
-        steps.add(MemberScripts.run("folder.sh", TIMEOUT, folder));
+        steps.add(MemberScripts.run("folder.sh", TIMEOUT, directory));
         for (String name : LocalRelease.NAMES) {
             String sha256 = state.wanted().get(name);
             if (sha256 != null) {
-                steps.add(new Step.Put(upload(call, folder, name, sha256)));
+                steps.add(new Step.Put(upload(call, directory, name, sha256)));
             }
         }
-        steps.add(MemberScripts.run("staged.sh", TIMEOUT, folder, state.version()));
+        steps.add(MemberScripts.run("staged.sh", TIMEOUT, directory, state.version()));
         return Act.quiet(
                 Act.Kind.CREATE,
-                folder,
+                directory,
                 String.join(", ", state.wanted().keySet().stream().sorted().toList())
                         + " staged and verified, 0755, root:root",
                 steps.toArray(Step[]::new));
@@ -94,13 +94,13 @@ final class BinaryReplacement implements VersionReplacement {
     /**
      * Returns the upload of a binary from the local cache, which is keyed by the archive's digest.
      */
-    private static Upload upload(ModuleCall<BinaryArguments> call, String folder, String name, String sha256) {
+    private static Upload upload(ModuleCall<BinaryArguments> call, String directory, String name, String sha256) {
         FileContent.Local archive =
                 (FileContent.Local) Objects.requireNonNull(call.contents().get("archive"));
         Path file = LocalRelease.place(archive, name);
         return new Upload(
                 new FileContent.Local(file, sha256, file.toFile().length()),
-                folder + "/" + name,
+                directory + "/" + name,
                 "755",
                 Optional.of("root:root"));
     }
@@ -112,9 +112,9 @@ final class BinaryReplacement implements VersionReplacement {
 
     @Override
     public Act install(BinaryState state, String name) {
-        Program old = Objects.requireNonNull(state.member().programs().get(name));
+        Binary old = Objects.requireNonNull(state.member().binaries().get(name));
         String before = old.version().map(VersionNumber::written).orElse("unknown version");
-        String source = state.kept() ? old.beside(state.version()) : directory(state) + "/" + name;
+        String source = state.kept() ? old.versionedPath(state.version()) : directory(state) + "/" + name;
         String difference = before + " → " + state.version();
         Map<String, String> versions =
                 Map.of("from", old.version().map(VersionNumber::written).orElse(""), "to", state.version());
@@ -144,12 +144,12 @@ final class BinaryReplacement implements VersionReplacement {
     }
 
     @Override
-    public Program installed(Program old, String sha256, String version) {
-        return new Program(old.path(), sha256, VersionNumber.parse(version), old.kept(), turned(old, version));
+    public Binary installed(Binary old, String sha256, String version) {
+        return new Binary(old.path(), sha256, VersionNumber.parse(version), old.kept(), turned(old, version));
     }
 
     @Override
-    public List<Step> putBack(BinaryState before, Program old) {
+    public List<Step> putBack(BinaryState before, Binary old) {
         String stays = old.version().filter(old.kept()::contains).isPresent() ? "stays" : "";
         Optional<VersionLink> turned = turned(old, before.version());
         return turned.isPresent()
@@ -169,7 +169,7 @@ final class BinaryReplacement implements VersionReplacement {
      * Returns the symlink that selects the binary's version, as it will be after the installation; empty if there is
      * no such link, or if the binary is replaced by another build of the same version.
      */
-    private static Optional<VersionLink> turned(Program old, String version) {
+    private static Optional<VersionLink> turned(Binary old, String version) {
         return old.link()
                 .flatMap(link -> old.version()
                         .map(v -> link.retargeted(v.written(), version))
@@ -195,8 +195,8 @@ final class BinaryReplacement implements VersionReplacement {
     }
 
     /** Returns the backup path of a binary, such as {@code etcd.3.7.1} next to {@code etcd}. */
-    private static String kept(Program old) {
-        return old.beside(old.version().map(VersionNumber::written).orElse("old"));
+    private static String kept(Binary old) {
+        return old.versionedPath(old.version().map(VersionNumber::written).orElse("old"));
     }
 
     private static Step switchLink(VersionLink link) {

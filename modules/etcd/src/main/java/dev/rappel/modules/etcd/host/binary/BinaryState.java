@@ -32,7 +32,7 @@ public record BinaryState(DiscoveredMember member, String version, Map<String, S
         Map<String, String> changed = new HashMap<>();
         Optional<VersionNumber> newest = Optional.empty();
         for (String name : LocalRelease.NAMES) {
-            DiscoveredMember.Program installed = member.programs().get(name);
+            DiscoveredMember.Binary installed = member.binaries().get(name);
             if (installed == null || installed.isOf(minor)) {
                 continue;
             }
@@ -57,7 +57,7 @@ public record BinaryState(DiscoveredMember member, String version, Map<String, S
     /** Whether a systemd member already has every desired binary in place. */
     boolean isInstalled() {
         return member.isUnit()
-                && member.programs().keySet().containsAll(wanted.keySet())
+                && member.binaries().keySet().containsAll(wanted.keySet())
                 && outdated().isEmpty();
     }
 
@@ -84,14 +84,14 @@ public record BinaryState(DiscoveredMember member, String version, Map<String, S
     }
 
     private Optional<String> linkPath(String name) {
-        return Optional.ofNullable(member.programs().get(name))
-                .flatMap(DiscoveredMember.Program::link)
+        return Optional.ofNullable(member.binaries().get(name))
+                .flatMap(DiscoveredMember.Binary::link)
                 .map(VersionLink::path);
     }
 
     /** Whether this binary is installed and differs from the desired one. */
     boolean isOld(String name) {
-        DiscoveredMember.Program installed = member.programs().get(name);
+        DiscoveredMember.Binary installed = member.binaries().get(name);
         String sha256 = wanted.get(name);
         return installed != null && sha256 != null && !installed.sha256().equals(sha256);
     }

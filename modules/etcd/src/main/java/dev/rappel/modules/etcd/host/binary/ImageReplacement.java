@@ -9,7 +9,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class ImageReplacement implements VersionReplacement {
     }
 
     private static String installed(DiscoveredMember member) {
-        return Objects.requireNonNull(member.programs().get("etcd")).path();
+        return Objects.requireNonNull(member.binaries().get("etcd")).path();
     }
 
     @Override
@@ -102,12 +102,12 @@ final class ImageReplacement implements VersionReplacement {
     }
 
     @Override
-    public Program installed(Program old, String sha256, String version) {
-        return new Program(sha256, sha256, VersionNumber.parse(version), old.kept());
+    public Binary installed(Binary old, String sha256, String version) {
+        return new Binary(sha256, sha256, VersionNumber.parse(version), old.kept());
     }
 
     @Override
-    public List<Step> putBack(BinaryState before, Program old) {
+    public List<Step> putBack(BinaryState before, Binary old) {
         return write(before.member(), old.path());
     }
 }

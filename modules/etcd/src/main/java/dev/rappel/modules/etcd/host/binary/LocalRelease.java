@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * The binaries of a release on the control machine, extracted once and cached by the archive's
  * digest.
  *
- * @param programs the binaries by name: etcd, etcdctl and, since 3.5, etcdutl
+ * @param binaries the binaries by name: etcd, etcdctl and, since 3.5, etcdutl
  */
-record LocalRelease(Map<String, FileContent.Local> programs) {
+record LocalRelease(Map<String, FileContent.Local> binaries) {
     static final List<String> NAMES = List.of("etcd", "etcdctl", "etcdutl");
 
     LocalRelease {
-        programs = Map.copyOf(programs);
+        binaries = Map.copyOf(binaries);
     }
 
     /** Returns the binaries of an archive, extracting them unless they are cached. */
@@ -41,15 +41,15 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
             if (!Files.isDirectory(directory)) {
                 unpack(archive, cache, directory);
             }
-            Map<String, FileContent.Local> programs = new HashMap<>();
+            Map<String, FileContent.Local> binaries = new HashMap<>();
             for (String name : NAMES) {
                 Path file = directory.resolve(name);
                 if (Files.isRegularFile(file)) {
                     // The unpacked file may have been changed since.
-                    programs.put(name, new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file)));
+                    binaries.put(name, new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file)));
                 }
             }
-            return new LocalRelease(programs);
+            return new LocalRelease(binaries);
         } catch (IOException e) {
             throw unreadable(archive.file(), Optional.ofNullable(e.getMessage()).orElse(""))
                     .cause(e);

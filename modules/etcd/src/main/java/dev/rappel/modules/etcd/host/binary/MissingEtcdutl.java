@@ -4,7 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -32,14 +32,14 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
     static Optional<MissingEtcdutl> of(BinaryState state, BinaryArguments args) {
         DiscoveredMember member = state.member();
         String path = member.property(DiscoveredMember.MISSING_ETCDUTL);
-        Program etcd = member.programs().get("etcd");
+        Binary etcd = member.binaries().get("etcd");
         String sha256 = state.wanted().get(NAME);
         if (args.stage()
                 || args.back()
                 || path.isEmpty()
                 || etcd == null
                 || sha256 == null
-                || member.programs().containsKey(NAME)) {
+                || member.binaries().containsKey(NAME)) {
             return Optional.empty();
         }
         MinorVersion target = MinorVersion.of(args.version());
@@ -59,8 +59,8 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
                 .detailing(Map.of("to", version));
     }
 
-    Program installed() {
-        return new Program(path, sha256, VersionNumber.parse(version), List.of());
+    Binary installed() {
+        return new Binary(path, sha256, VersionNumber.parse(version), List.of());
     }
 
     Step remove() {

@@ -44,7 +44,7 @@ public final class RollbackVersion {
     }
 
     private static Optional<VersionNumber> kept(DiscoveredMember member, MinorVersion minor) {
-        return Optional.ofNullable(member.programs().get("etcd")).stream()
+        return Optional.ofNullable(member.binaries().get("etcd")).stream()
                 .flatMap(p -> Stream.concat(p.version().stream(), p.kept().stream()))
                 .filter(v -> MinorVersion.of(v).equals(minor))
                 .max(Comparator.naturalOrder());

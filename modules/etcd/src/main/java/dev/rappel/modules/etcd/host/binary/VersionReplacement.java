@@ -5,7 +5,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import java.util.List;
 
 /** A strategy for changing a member's etcd version: binaries or a container image. */
@@ -24,7 +24,7 @@ interface VersionReplacement {
     /**
      * Returns an act that replaces one installed binary.
      *
-     * @param name a key of {@link DiscoveredMember#programs}
+     * @param name a key of {@link DiscoveredMember#binaries}
      */
     Act install(BinaryState state, String name);
 
@@ -33,8 +33,8 @@ interface VersionReplacement {
      *
      * @param sha256 the new digest, from {@link BinaryState#wanted}
      */
-    Program installed(Program old, String sha256, String version);
+    Binary installed(Binary old, String sha256, String version);
 
     /** Returns the steps that restore a previously installed binary. */
-    List<Step> putBack(BinaryState before, Program old);
+    List<Step> putBack(BinaryState before, Binary old);
 }

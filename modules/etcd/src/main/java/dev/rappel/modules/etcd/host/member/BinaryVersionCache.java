@@ -98,7 +98,7 @@ public final class BinaryVersionCache {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - MAX_ENTRIES), lines.size()));
     }
 
-    public void learn(String key, String sha256, String version) {
+    public void put(String key, String sha256, String version) {
         if (key.isEmpty() || sha256.isEmpty()) {
             return;
         }

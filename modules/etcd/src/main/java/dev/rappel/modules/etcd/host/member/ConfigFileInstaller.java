@@ -48,9 +48,9 @@ public final class ConfigFileInstaller {
     /**
      * Returns an act in which etcd validates the options before any file is changed.
      *
-     * @param program the binary or staging directory, passed to {@code oracle.sh}
+     * @param binary the binary or staging directory, passed to {@code oracle.sh}
      */
-    public static Act check(String version, String program, ConfigTranslation translation) {
+    public static Act check(String version, String binary, ConfigTranslation translation) {
         return Act.quiet(
                 Act.Kind.CHECK,
                 "etcd " + version,
@@ -58,7 +58,7 @@ public final class ConfigFileInstaller {
                 MemberScripts.run(
                         "oracle.sh",
                         TIMEOUT,
-                        Stream.concat(Stream.of(program), translation.flags().stream())
+                        Stream.concat(Stream.of(binary), translation.flags().stream())
                                 .toArray(String[]::new)));
     }
 

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  * @param properties the output of {@code systemctl show}
  * @param texts its configuration files
  * @param process the etcd process; empty if none is running
- * @param programs the installed etcd, etcdctl and etcdutl, by name
+ * @param binaries the installed etcd, etcdctl and etcdutl, by name
  * @param data the candidates for its data directory
- * @param room the free bytes in the install and staging directories, by path
+ * @param freeBytes the free bytes in the install and staging directories, by path
  * @param readOnlyDirectory the directory of the etcd binary, if it is not writable
  * @param noexecDirectory the staging directory, if it is mounted noexec
  * @param home the directory of the etcd binary with symlinks resolved; empty if the binary itself
@@ -44,9 +44,9 @@ public record DiscoveredMember(
         Map<String, String> properties,
         List<FoundText> texts,
         Optional<RunningMember> process,
-        Map<String, Program> programs,
+        Map<String, Binary> binaries,
         List<DataDirectory> data,
-        Map<String, Long> room,
+        Map<String, Long> freeBytes,
         Optional<String> readOnlyDirectory,
         Optional<String> noexecDirectory,
         Optional<String> home,
@@ -179,23 +179,23 @@ public record DiscoveredMember(
      * @param kept the versions backed up next to it, such as {@code etcd.3.7.1}
      * @param link the symlink in its path that selects the version, if any
      */
-    public record Program(
+    public record Binary(
             String path,
             String sha256,
             Optional<VersionNumber> version,
             List<VersionNumber> kept,
             Optional<VersionLink> link) {
-        public Program {
+        public Binary {
             kept = List.copyOf(kept);
         }
 
         /** Creates a binary without a version link. */
-        public Program(String path, String sha256, Optional<VersionNumber> version, List<VersionNumber> kept) {
+        public Binary(String path, String sha256, Optional<VersionNumber> version, List<VersionNumber> kept) {
             this(path, sha256, version, kept, Optional.empty());
         }
 
-        Program behind(VersionLink found) {
-            return new Program(path, sha256, version, kept, Optional.of(found));
+        Binary behind(VersionLink found) {
+            return new Binary(path, sha256, version, kept, Optional.of(found));
         }
 
         public boolean isOf(MinorVersion minor) {
@@ -203,7 +203,7 @@ public record DiscoveredMember(
         }
 
         /** Returns the path of the backup of another version. */
-        public String beside(String version) {
+        public String versionedPath(String version) {
             return path + "." + version;
         }
     }
@@ -232,9 +232,9 @@ public record DiscoveredMember(
     public DiscoveredMember {
         properties = Map.copyOf(properties);
         texts = List.copyOf(texts);
-        programs = Map.copyOf(programs);
+        binaries = Map.copyOf(binaries);
         data = List.copyOf(data);
-        room = Map.copyOf(room);
+        freeBytes = Map.copyOf(freeBytes);
         staged = Map.copyOf(staged);
         others = List.copyOf(others);
         past = List.copyOf(past);
@@ -284,7 +284,7 @@ public record DiscoveredMember(
 
     /** Returns the version that would run after a restart; empty if it is unknown. */
     public Optional<VersionNumber> installed() {
-        return Optional.ofNullable(programs.get("etcd")).flatMap(Program::version);
+        return Optional.ofNullable(binaries.get("etcd")).flatMap(Binary::version);
     }
 
     /**
@@ -404,7 +404,7 @@ public record DiscoveredMember(
 
     /** Whether the running binary differs from the installed one. */
     public boolean runsOldBinary() {
-        Program disk = programs.get("etcd");
+        Binary disk = binaries.get("etcd");
         return disk != null
                 && process.isPresent()
                 && !disk.sha256().equals(process.get().sha256());
@@ -442,13 +442,13 @@ public record DiscoveredMember(
     }
 
     private boolean hasRemovedSettings() {
-        Optional<String> program = Optional.ofNullable(programs.get("etcd")).map(Program::path);
+        Optional<String> binary = Optional.ofNullable(binaries.get("etcd")).map(Binary::path);
         return process.flatMap(RunningMember::common)
                 .flatMap(common -> RestartBlockers.minor(this)
                         .map(this::config)
                         // A wrapper script may also be named etcd.
                         .filter(config ->
-                                program.filter(config.program()::equals).isPresent())
+                                binary.filter(config.executable()::equals).isPresent())
                         .filter(config -> UnappliedConfigCheck.in(config, common)))
                 .isPresent();
     }
@@ -469,9 +469,9 @@ public record DiscoveredMember(
                 inactive,
                 texts,
                 Optional.empty(),
-                programs,
+                binaries,
                 data,
-                room,
+                freeBytes,
                 readOnlyDirectory,
                 noexecDirectory,
                 home,
@@ -492,9 +492,9 @@ public record DiscoveredMember(
                 properties,
                 now,
                 process,
-                programs,
+                binaries,
                 data,
-                room,
+                freeBytes,
                 readOnlyDirectory,
                 noexecDirectory,
                 home,
@@ -509,7 +509,7 @@ public record DiscoveredMember(
     }
 
     /** Returns a copy with other installed and staged binaries, for planning. */
-    public DiscoveredMember withPrograms(Map<String, Program> now, Map<String, Map<String, String>> newStaged) {
+    public DiscoveredMember withBinaries(Map<String, Binary> now, Map<String, Map<String, String>> newStaged) {
         return new DiscoveredMember(
                 unit,
                 properties,
@@ -517,7 +517,7 @@ public record DiscoveredMember(
                 process,
                 now,
                 data,
-                room,
+                freeBytes,
                 readOnlyDirectory,
                 noexecDirectory,
                 home,

@@ -10,7 +10,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Role;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.TranslatedFile;
@@ -151,11 +151,11 @@ public final class MemberDiscovery {
     private static final class Answer {
         private final Map<String, String> values = new HashMap<>();
         private final List<FoundText> texts = new ArrayList<>();
-        private final Map<String, Program> programs = new HashMap<>();
+        private final Map<String, Binary> binaries = new HashMap<>();
         private final List<String[]> data = new ArrayList<>();
         private final List<TranslatedFile> past = new ArrayList<>();
         private final Map<String, String> translationTargets = new HashMap<>();
-        private final Map<String, Long> room = new HashMap<>();
+        private final Map<String, Long> freeBytes = new HashMap<>();
         private final Map<String, Long> free = new HashMap<>();
         private final Map<String, Map<String, String>> staged = new HashMap<>();
 
@@ -181,13 +181,13 @@ public final class MemberDiscovery {
                 }
                 case "sum" -> {
                     String[] part = rest.split(" ", 3);
-                    digests.learn(part[0], part[1], part[2]);
+                    digests.put(part[0], part[1], part[2]);
                 }
                 case "program" -> {
                     String[] part = rest.split(" ", 5);
-                    programs.put(
+                    binaries.put(
                             part[0],
-                            new Program(
+                            new Binary(
                                     part[4],
                                     dashToEmpty(part[1]),
                                     VersionNumber.parse(dashToEmpty(part[2])),
@@ -195,10 +195,10 @@ public final class MemberDiscovery {
                 }
                 case "turn" -> {
                     String[] part = rest.split(" ", 3);
-                    programs.computeIfPresent(part[0], (_, p) -> p.behind(new VersionLink(part[1], part[2])));
+                    binaries.computeIfPresent(part[0], (_, p) -> p.behind(new VersionLink(part[1], part[2])));
                 }
                 case "data" -> data.add(rest.split(" ", 5));
-                case "room" -> room.putAll(space(rest));
+                case "room" -> freeBytes.putAll(space(rest));
                 case "free" -> free.putAll(space(rest));
                 case "staged" -> {
                     String[] part = rest.split(" ", 3);
@@ -289,9 +289,9 @@ public final class MemberDiscovery {
                     properties,
                     texts,
                     process(),
-                    programs,
+                    binaries,
                     dataDirectories(),
-                    room,
+                    freeBytes,
                     Optional.ofNullable(values.get("fixed")),
                     Optional.ofNullable(values.get("barred")),
                     Optional.ofNullable(values.get("home")),

@@ -19,8 +19,8 @@ public record PackagedBinary(String path, String name, boolean held, String mana
 
     /** Returns a script that finds the packages that own a member's binaries. */
     public static Script ask(DiscoveredMember member) {
-        Value[] paths = member.programs().values().stream()
-                .map(DiscoveredMember.Program::path)
+        Value[] paths = member.binaries().values().stream()
+                .map(DiscoveredMember.Binary::path)
                 .sorted()
                 .map(Value.Text::new)
                 .toArray(Value[]::new);

@@ -75,7 +75,7 @@ public final class RestartBlockers {
     /** Runs the installed binary to check that it accepts the configured options. */
     public static Optional<HostProblem> refusal(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
-        DiscoveredMember.Program etcd = member.programs().get("etcd");
+        DiscoveredMember.Binary etcd = member.binaries().get("etcd");
         Optional<MinorVersion> minor = minor(member);
         if (etcd == null || minor.isEmpty()) {
             return Optional.empty();

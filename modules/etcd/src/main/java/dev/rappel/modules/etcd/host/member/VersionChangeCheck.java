@@ -40,8 +40,8 @@ public final class VersionChangeCheck {
                     "change one minor version at a time, between 3.4 and 3.7"));
             return found;
         }
-        if (!member.programs().containsKey("etcd")) {
-            found.add(noProgram(member));
+        if (!member.binaries().containsKey("etcd")) {
+            found.add(missingBinary(member));
         }
         readOnlyDirectory(member).ifPresent(found::add);
         noexecDirectory(member).ifPresent(found::add);
@@ -97,7 +97,7 @@ public final class VersionChangeCheck {
     }
 
     /** Reports that the unit starts no etcd binary that could be replaced. */
-    public static HostProblem noProgram(DiscoveredMember member) {
+    public static HostProblem missingBinary(DiscoveredMember member) {
         OtherEtcdInstances other = member.elsewhere();
         return member.property(DiscoveredMember.ELSEWHERE).isEmpty()
                 ? new HostProblem(
@@ -168,7 +168,7 @@ public final class VersionChangeCheck {
     }
 
     private static void checkBinarySpace(DiscoveredMember member, List<HostProblem> found) {
-        member.room().forEach((directory, bytes) -> {
+        member.freeBytes().forEach((directory, bytes) -> {
             if (bytes < BINARY_BYTES) {
                 found.add(new HostProblem(
                         "only %s free at %s, where binaries are staged or installed".formatted(mib(bytes), directory),

@@ -106,7 +106,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
                         : Optional.empty(),
                 RestartBlockers.rejection(
                         host,
-                        Objects.requireNonNull(member.programs().get("etcd")).path(),
+                        Objects.requireNonNull(member.binaries().get("etcd")).path(),
                         flags));
     }
 
@@ -130,7 +130,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
                 .map(MinorVersion::of)
                 .filter(installed -> ConfigTranslator.supports(installed, installed));
         if (minor.isEmpty()) {
-            return VersionChangeCheck.noProgram(member).blocked();
+            return VersionChangeCheck.missingBinary(member).blocked();
         }
         ConfigTranslation translation = OptionSetter.set(
                 member.config(minor.get()),
@@ -180,7 +180,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
         List<Act> acts = new ArrayList<>();
         acts.add(ConfigFileInstaller.check(
                 member.installed().orElseThrow().written(),
-                Objects.requireNonNull(member.programs().get("etcd")).path(),
+                Objects.requireNonNull(member.binaries().get("etcd")).path(),
                 translation));
         for (FileChange file : translation.files()) {
             acts.add(ConfigFileInstaller.write(member, translation, file, List.of())

@@ -164,7 +164,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 binaryChanged = false;
                 config = false;
             }
-            DiscoveredMember.Program etcd = member.programs().get("etcd");
+            DiscoveredMember.Binary etcd = member.binaries().get("etcd");
             binaryChanged |= etcd != null && etcd.path().equals(subject);
             // Only etcd.options declares the text that it writes.
             Optional<DiscoveredMember> stillKnown = withOptions.filter(
@@ -179,20 +179,20 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
         // Other planned files are checked once they are written; they may fix the existing
         // problems.
-        Optional<HostProblem> hindrance = config
+        Optional<HostProblem> blocker = config
                 ? withOptions
                         .filter(_ -> RestartBlockers.ofConfig(member).isEmpty())
                         .flatMap(RestartBlockers::ofConfig)
                 : binaryChanged ? RestartBlockers.ofConfig(member) : observed.blocker();
         if (stopped) {
-            return new RestartNeed(member.stopped(), false, false, hindrance);
+            return new RestartNeed(member.stopped(), false, false, blocker);
         }
         boolean runs = restarted || member.process().isPresent();
         return new RestartNeed(
                 member,
                 (observed.oldBinary() && !restarted) || (binaryChanged && runs),
                 (observed.oldConfig() && !restarted) || (config && runs),
-                hindrance,
+                blocker,
                 restarted);
     }
 
@@ -308,7 +308,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     /** Throws once it is certain that the member will not come up. */
     @FunctionalInterface
     private interface Watch {
-        void look() throws Failure, InterruptedException;
+        void check() throws Failure, InterruptedException;
     }
 
     /** Returns the installed version, which the members restarted earlier are already running. */
@@ -369,7 +369,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
                     throw failure;
                 }
-                watch.look();
+                watch.check();
                 if (countdown.isOver()) {
                     throw failure;
                 }

@@ -62,8 +62,8 @@ public record PeerHandshake(List<X509Certificate> chain, PrivateKey key, List<X5
     }
 
     /** Returns a copy that trusts these CAs. */
-    PeerHandshake trusting(List<X509Certificate> authorities) {
-        return new PeerHandshake(chain, key, authorities);
+    PeerHandshake trusting(List<X509Certificate> caCertificates) {
+        return new PeerHandshake(chain, key, caCertificates);
     }
 
     /** Omits the private key. */

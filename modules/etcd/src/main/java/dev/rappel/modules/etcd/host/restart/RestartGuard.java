@@ -54,10 +54,10 @@ public record RestartGuard(
         return new RestartGuard(DEFAULT_QUORUM_TIMEOUT, Optional.empty(), _ -> true);
     }
 
-    public GuardVerdict ask(HostAccess host, ClusterProbe look) throws Failure, InterruptedException {
+    public GuardVerdict ask(HostAccess host, ClusterProbe probe) throws Failure, InterruptedException {
         Countdown countdown = new Countdown(quorumTimeout);
         while (true) {
-            ClusterState state = look.now();
+            ClusterState state = probe.now();
             GuardVerdict verdict = QuorumGuard.judge(state, host.name());
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
                 return blocker(state, host.name()).orElse(verdict);

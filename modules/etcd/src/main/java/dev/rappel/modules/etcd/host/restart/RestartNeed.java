@@ -17,8 +17,8 @@ import java.util.Optional;
  */
 public record RestartNeed(
         DiscoveredMember member, boolean oldBinary, boolean oldConfig, Optional<HostProblem> blocker, boolean started) {
-    RestartNeed(DiscoveredMember member, boolean oldProgram, boolean oldConfig, Optional<HostProblem> hindrance) {
-        this(member, oldProgram, oldConfig, hindrance, false);
+    RestartNeed(DiscoveredMember member, boolean oldBinary, boolean oldConfig, Optional<HostProblem> blocker) {
+        this(member, oldBinary, oldConfig, blocker, false);
     }
 
     public static RestartNeed of(DiscoveredMember member) {

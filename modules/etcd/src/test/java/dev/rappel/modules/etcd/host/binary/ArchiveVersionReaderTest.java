@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Versions taken out of archives. */
 final class ArchiveVersionReaderTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** The version that a playbook gets, given what it wants and the archive's first entry. */
     private String taken(String wanted, String entry) throws IOException, Failure {
-        Path file = folder.resolve("release.tar.gz");
+        Path file = directory.resolve("release.tar.gz");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             out.write(Arrays.copyOf(entry.getBytes(StandardCharsets.US_ASCII), 1024));
         }

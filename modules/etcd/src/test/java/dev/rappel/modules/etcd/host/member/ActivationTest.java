@@ -18,7 +18,7 @@ class ActivationTest {
     private final LocalHost host = new LocalHost();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path name;
     private Path kept;
@@ -26,9 +26,9 @@ class ActivationTest {
 
     @BeforeEach
     void there_is_a_new_program() throws Exception {
-        name = folder.resolve("etcd");
-        kept = folder.resolve("etcd.3.7.1");
-        staged = Files.writeString(folder.resolve("staged"), "3.6.14");
+        name = directory.resolve("etcd");
+        kept = directory.resolve("etcd.3.7.1");
+        staged = Files.writeString(directory.resolve("staged"), "3.6.14");
     }
 
     private void activate() throws Exception {
@@ -84,7 +84,7 @@ class ActivationTest {
 
     @Test
     void a_link_into_a_folder_of_one_version_stays_under_the_other_name() throws Exception {
-        Path old = Files.createDirectory(folder.resolve("v3.7.1")).resolve("etcd");
+        Path old = Files.createDirectory(directory.resolve("v3.7.1")).resolve("etcd");
         Files.writeString(old, "3.7.1");
         Files.createSymbolicLink(name, Path.of("v3.7.1/etcd"));
         activate();
@@ -100,10 +100,10 @@ class ActivationTest {
 
     @Test
     void a_link_by_which_people_switch_versions_is_turned_and_stays_one() throws Exception {
-        Path old = Files.createDirectory(folder.resolve("v3.7.1"));
+        Path old = Files.createDirectory(directory.resolve("v3.7.1"));
         Files.writeString(old.resolve("etcd"), "3.7.1");
         Files.writeString(old.resolve("etcd.conf"), "name: a");
-        Path current = Files.createSymbolicLink(folder.resolve("current"), Path.of("v3.7.1"));
+        Path current = Files.createSymbolicLink(directory.resolve("current"), Path.of("v3.7.1"));
         Files.createSymbolicLink(name, Path.of("current/etcd"));
         turn(current, "v3.6.14");
         turn(current, "v3.6.14");
@@ -119,7 +119,7 @@ class ActivationTest {
             step(MemberScripts.run("unplace.sh", SOON, current.toString(), "v3.6.14", kept.toString()));
         }
         assertThat(name).hasContent("3.7.1");
-        assertThat(folder.resolve("v3.6.14")).doesNotExist();
+        assertThat(directory.resolve("v3.6.14")).doesNotExist();
         assertThat(kept).doesNotExist();
     }
 }

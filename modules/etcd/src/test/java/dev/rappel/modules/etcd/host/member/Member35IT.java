@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("modules")
 final class Member35IT {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final LocalHost host = new LocalHost();
     private MemberAccess access;
@@ -42,20 +42,20 @@ final class Member35IT {
     @BeforeEach
     void up() throws Exception {
         Path binary = ReleaseStore.ofThisUser()
-                .get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT)
+                .get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.NO_OP)
                 .etcd();
         String clients = "http://127.0.0.1:" + freePort();
         String peers = "http://127.0.0.1:" + freePort();
         etcd = new ProcessBuilder(
                         binary.toString(),
-                        "--data-dir=" + folder.resolve("data"),
+                        "--data-dir=" + directory.resolve("data"),
                         "--listen-client-urls=" + clients,
                         "--advertise-client-urls=" + clients,
                         "--listen-peer-urls=" + peers,
                         "--initial-advertise-peer-urls=" + peers,
                         "--initial-cluster=default=" + peers)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile())
+                .redirectOutput(directory.resolve("log").toFile())
                 .start();
         access = new MemberAccess(
                 "etcd",
@@ -109,7 +109,7 @@ final class Member35IT {
         request(DowngradeAction.CANCEL, "");
         assertThat(pending()).isEqualTo(DowngradeStatus.OFF);
         assertThat(UnreadableWalEntries.newest(
-                        host, folder.resolve("data/member/wal").toString(), UnreadableWalEntries.METADATA, 0))
+                        host, directory.resolve("data/member/wal").toString(), UnreadableWalEntries.METADATA, 0))
                 .as("its attributes and the cluster's version, which 3.7.1 cannot read")
                 .isPositive();
     }

@@ -26,7 +26,7 @@ final class CrashLoopWatchTest {
     @Test
     void the_third_crash_is_reported_with_the_log(@TempDir Path directory) throws Exception {
         try (UnitHere host = new UnitHere(directory, Map.of())) {
-            host.programs(JOURNAL + "\nsystemctl() { cat " + directory + "/state; }");
+            host.binaries(JOURNAL + "\nsystemctl() { cat " + directory + "/state; }");
             for (int start : List.of(1, 1, 1, 2)) {
                 Files.writeString(
                         directory.resolve("state"),
@@ -44,9 +44,9 @@ final class CrashLoopWatchTest {
     @Test
     void a_failed_unit_is_reported_unless_a_start_is_queued(@TempDir Path directory) throws Exception {
         try (UnitHere host = new UnitHere(directory, Map.of())) {
-            host.programs(JOURNAL + "\nsystemctl() { echo SubState=failed; echo Job=7; }");
+            host.binaries(JOURNAL + "\nsystemctl() { echo SubState=failed; echo Job=7; }");
             watch.check(host);
-            host.programs(JOURNAL + "\nsystemctl() { echo SubState=failed; echo Job=; }");
+            host.binaries(JOURNAL + "\nsystemctl() { echo SubState=failed; echo Job=; }");
             assertThatExceptionOfType(Failure.class)
                     .isThrownBy(() -> watch.check(host))
                     .satisfies(failure -> assertThat(failure.why()).contains("will not restart it", "no such device"));

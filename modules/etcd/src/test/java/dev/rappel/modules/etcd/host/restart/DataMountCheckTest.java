@@ -55,7 +55,7 @@ final class DataMountCheckTest {
     /** The data is on {@code mounted}, and fstab has one entry. */
     private String problem(Path mounted, String inFstab, String options, boolean assumeMounted) throws Exception {
         try (UnitHere host = new UnitHere(Files.createTempDirectory(temporary, "host"), Map.of())) {
-            host.programs("""
+            host.binaries("""
                 systemctl() { :; }
                 stat() { echo ext4; }
                 PATH=%4$s:$PATH

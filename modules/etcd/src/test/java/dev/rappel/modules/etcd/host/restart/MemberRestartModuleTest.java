@@ -233,8 +233,8 @@ final class MemberRestartModuleTest {
     }
 
     @Test
-    void options_that_the_program_refuses_are_told_before_anything_is_restarted(@TempDir Path folder) throws Exception {
-        Path program = folder.resolve("etcd");
+    void options_that_the_program_refuses_are_told_before_anything_is_restarted(@TempDir Path directory) throws Exception {
+        Path program = directory.resolve("etcd");
         Files.writeString(program, """
             #!/bin/sh
             case "$*" in *cuont*) echo 'flag provided but not defined: -snapshot-cuont' >&2; exit 2 ;; esac

@@ -29,9 +29,9 @@ final class StartupFilesCheckTest {
     @Test
     void a_key_that_is_closed_to_the_member_and_a_certificate_that_ran_out_are_told(@TempDir Path temporary)
             throws Exception {
-        Path folder = temporary.toRealPath();
-        Files.writeString(folder.resolve("peer.pem"), old().certificate());
-        assertThat(findings(folder, " --peer-cert-file=peer.pem --peer-key-file=peer.key"))
+        Path directory = temporary.toRealPath();
+        Files.writeString(directory.resolve("peer.pem"), old().certificate());
+        assertThat(findings(directory, " --peer-cert-file=peer.pem --peer-key-file=peer.key"))
                 .satisfiesExactly(
                         key -> assertThat(key).contains("peer.key cannot be read"),
                         date -> assertThat(date).contains("peer.pem expired on"));
@@ -39,21 +39,21 @@ final class StartupFilesCheckTest {
 
     @Test
     void a_key_of_another_certificate_and_an_authority_that_ran_out_are_told(@TempDir Path temporary) throws Exception {
-        Path folder = temporary.toRealPath();
+        Path directory = temporary.toRealPath();
         TestCertificate good = TestCertificate.endingIn(Duration.ofDays(1));
-        Files.writeString(folder.resolve("peer.pem"), good.certificate());
-        Files.writeString(folder.resolve("peer.key"), old().key());
-        Files.writeString(folder.resolve("ca.pem"), old().certificate());
+        Files.writeString(directory.resolve("peer.pem"), good.certificate());
+        Files.writeString(directory.resolve("peer.key"), old().key());
+        Files.writeString(directory.resolve("ca.pem"), old().certificate());
         String own = " --peer-cert-file=peer.pem --peer-key-file=peer.key";
-        assertThat(findings(folder, own))
+        assertThat(findings(directory, own))
                 .singleElement()
                 .satisfies(why -> assertThat(why).contains("peer.key does not match the certificate"));
-        assertThat(findings(folder, own.replace("peer-", "")))
+        assertThat(findings(directory, own.replace("peer-", "")))
                 .singleElement()
                 .satisfies(why -> assertThat(why).contains("peer.key does not match the certificate"));
-        Files.writeString(folder.resolve("peer.key"), good.key());
-        assertThat(findings(folder, own)).isEmpty();
-        assertThat(findings(folder, own + " --peer-trusted-ca-file=ca.pem"))
+        Files.writeString(directory.resolve("peer.key"), good.key());
+        assertThat(findings(directory, own)).isEmpty();
+        assertThat(findings(directory, own + " --peer-trusted-ca-file=ca.pem"))
                 .singleElement()
                 .satisfies(why -> assertThat(why).contains("ca.pem expired on"));
     }
@@ -61,14 +61,14 @@ final class StartupFilesCheckTest {
     @Test
     void a_member_that_calls_others_with_a_certificate_of_its_own_needs_that_too(@TempDir Path temporary)
             throws Exception {
-        Path folder = temporary.toRealPath();
+        Path directory = temporary.toRealPath();
         TestCertificate good = TestCertificate.endingIn(Duration.ofDays(1));
-        Files.writeString(folder.resolve("peer.pem"), good.certificate());
-        Files.writeString(folder.resolve("peer.key"), good.key());
-        Files.writeString(folder.resolve("call.pem"), old().certificate());
-        Files.writeString(folder.resolve("call.key"), good.key());
+        Files.writeString(directory.resolve("peer.pem"), good.certificate());
+        Files.writeString(directory.resolve("peer.key"), good.key());
+        Files.writeString(directory.resolve("call.pem"), old().certificate());
+        Files.writeString(directory.resolve("call.key"), good.key());
         assertThat(findings(
-                        folder,
+                        directory,
                         " --peer-cert-file=peer.pem --peer-key-file=peer.key"
                                 + " --peer-client-cert-file=call.pem"
                                 + " --peer-client-key-file=call.key"))
@@ -129,29 +129,29 @@ final class StartupFilesCheckTest {
     /** An etcd that finds no log begins anew, or does not start at all. */
     @Test
     void a_member_whose_log_would_be_looked_for_elsewhere_is_told(@TempDir Path temporary) throws Exception {
-        Path folder = temporary.toRealPath();
-        Files.createDirectories(folder.resolve("data/member/wal"));
-        Files.createDirectories(folder.resolve("fast"));
-        Files.createFile(folder.resolve("data/member/wal/0-0.wal"));
-        Files.createSymbolicLink(folder.resolve("link"), folder.resolve("data/member/wal"));
-        try (UnitHere host = new UnitHere(folder, Map.of())) {
+        Path directory = temporary.toRealPath();
+        Files.createDirectories(directory.resolve("data/member/wal"));
+        Files.createDirectories(directory.resolve("fast"));
+        Files.createFile(directory.resolve("data/member/wal/0-0.wal"));
+        Files.createSymbolicLink(directory.resolve("link"), directory.resolve("data/member/wal"));
+        try (UnitHere host = new UnitHere(directory, Map.of())) {
             Process member = new ProcessBuilder(
-                            folder + "/bin/etcd",
+                            directory + "/bin/etcd",
                             "-c",
                             "exec 3< data/member/wal/0-0.wal; echo; read _",
                             "--data-dir=data")
-                    .directory(folder.toFile())
+                    .directory(directory.toFile())
                     .start();
             var _ = member.getInputStream().read();
             host.wraps(member);
-            assertThat(findings(host, folder, " --data-dir=data --wal-dir=fast"))
+            assertThat(findings(host, directory, " --data-dir=data --wal-dir=fast"))
                     .singleElement()
                     .satisfies(why -> assertThat(why)
-                            .contains("WAL is in " + folder + "/data/member/wal", "would use " + folder + "/fast"));
-            assertThat(findings(host, folder, " --data-dir=data --wal-dir=link"))
+                            .contains("WAL is in " + directory + "/data/member/wal", "would use " + directory + "/fast"));
+            assertThat(findings(host, directory, " --data-dir=data --wal-dir=link"))
                     .isEmpty();
-            Files.writeString(folder.resolve("etcd.yml"), "data-dir: data\nwal-dir: null\n");
-            assertThat(findings(host, folder, " --config-file=" + folder + "/etcd.yml"))
+            Files.writeString(directory.resolve("etcd.yml"), "data-dir: data\nwal-dir: null\n");
+            assertThat(findings(host, directory, " --config-file=" + directory + "/etcd.yml"))
                     .isEmpty();
             member.destroyForcibly();
         }
@@ -161,29 +161,29 @@ final class StartupFilesCheckTest {
         return TestCertificate.endingIn(Duration.ofDays(-1));
     }
 
-    private static List<String> findings(Path folder, String flags) throws Exception {
-        return findings(folder, flags, "");
+    private static List<String> findings(Path directory, String flags) throws Exception {
+        return findings(directory, flags, "");
     }
 
-    private static List<String> findings(Path folder, String flags, String programs) throws Exception {
-        Files.deleteIfExists(folder.resolve("bin/etcd"));
-        try (UnitHere host = new UnitHere(folder, Map.of())) {
-            host.programs(programs);
-            return findings(host, folder, flags);
+    private static List<String> findings(Path directory, String flags, String binaries) throws Exception {
+        Files.deleteIfExists(directory.resolve("bin/etcd"));
+        try (UnitHere host = new UnitHere(directory, Map.of())) {
+            host.binaries(binaries);
+            return findings(host, directory, flags);
         }
     }
 
-    private static List<String> findings(UnitHere host, Path folder, String flags) throws Exception {
-        Path unit = folder.resolve("etcd.service");
-        Files.writeString(unit, "[Service]\nExecStart=" + folder + "/bin/etcd" + flags + "\n");
-        host.reportProgress("LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + folder);
+    private static List<String> findings(UnitHere host, Path directory, String flags) throws Exception {
+        Path unit = directory.resolve("etcd.service");
+        Files.writeString(unit, "[Service]\nExecStart=" + directory + "/bin/etcd" + flags + "\n");
+        host.reportProgress("LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + directory);
         MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
         DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.ask("etcd")));
-        DiscoveredMember member = shown.withPrograms(
+        DiscoveredMember member = shown.withBinaries(
                 Map.of(
                         "etcd",
-                        new DiscoveredMember.Program(
-                                folder + "/bin/etcd", "00", VersionNumber.parse("3.7.1"), List.of())),
+                        new DiscoveredMember.Binary(
+                                directory + "/bin/etcd", "00", VersionNumber.parse("3.7.1"), List.of())),
                 Map.of());
         return Stream.concat(
                         StartupPlacesCheck.findings(host, member).stream(),
