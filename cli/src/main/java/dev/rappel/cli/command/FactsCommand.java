@@ -101,7 +101,7 @@ public final class FactsCommand implements Callable<Integer> {
         SequencedMap<String, Failure> all = new LinkedHashMap<>();
         plan.plays().stream()
                 .flatMap(play -> play.tasks().stream())
-                .flatMap(task -> task.outlooks().stream())
+                .flatMap(task -> task.hostPlans().stream())
                 .forEach(on -> on.iterations().stream()
                         .flatMap(outcome -> blocked(on.host(), outcome).stream())
                         .forEach(why -> all.put(on.host(), why)));

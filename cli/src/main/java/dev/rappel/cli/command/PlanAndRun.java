@@ -125,7 +125,7 @@ final class PlanAndRun {
         if (plan.blocked()) {
             throw BlockedPlanText.of(plan);
         }
-        if (!made.printsMessages() && !output.json() && plan.outlooks().allMatch(PlanAndRun::isNoOp)) {
+        if (!made.printsMessages() && !output.json() && plan.outcomes().allMatch(PlanAndRun::isNoOp)) {
             return ExitCode.DONE; // a run would only repeat the same checks
         }
         suggest(List.of());
@@ -147,7 +147,7 @@ final class PlanAndRun {
 
     /** Asks for approval, unless the plan changes nothing. */
     private boolean isApproved(Plan plan) throws Failure, InterruptedException {
-        boolean harmless = !plan.changes() && plan.outlooks().noneMatch(PlannedOutcome.Later.class::isInstance);
+        boolean harmless = !plan.changes() && plan.outcomes().noneMatch(PlannedOutcome.Later.class::isInstance);
         if (runOptions.yes() || harmless) {
             return true;
         }

@@ -93,7 +93,7 @@ public final class PlanCommand implements Callable<Integer> {
                     .help("rappel run "
                             + old.get().file()
                             + "; or plan again: rappel plan "
-                            + old.get().plan().asked().quotedArguments());
+                            + old.get().plan().request().quotedArguments());
         }
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.plan(files, options)) {
@@ -119,7 +119,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     /** Whether the plan has tasks whose outcome is only known at run time. */
     private static boolean hasDeferredTasks(Plan plan) {
-        return plan.outlooks().anyMatch(PlannedOutcome.Later.class::isInstance);
+        return plan.outcomes().anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
     private void show(PlanCreation.Result.Created made, Optional<Path> saved, CommandOutput output) {

@@ -29,7 +29,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
         lines.add(style.paint(TextStyle.BOLD, "run") + "  " + style.line(run.name() + "   journal " + entry.journal()));
-        lines.add("  " + style.line(run.plan().asked().line()));
+        lines.add("  " + style.line(run.plan().request().line()));
         lines.add("  "
                 + style.line("started "
                         + RecordedRun.time(run.began(), zone)
@@ -55,6 +55,6 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             case RecordedRun.State.Ended(Optional<Failure> failure) ->
                 failure.map(Failure::what).orElse("done");
         };
-        return style.line(run.name() + "  " + run.plan().asked().line() + ": " + state);
+        return style.line(run.name() + "  " + run.plan().request().line() + ": " + state);
     }
 }

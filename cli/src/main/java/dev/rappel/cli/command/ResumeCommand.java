@@ -84,7 +84,7 @@ public final class ResumeCommand implements Callable<Integer> {
         return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions),
-                plan.plan().asked().become(),
+                plan.plan().request().become(),
                 Optional.of(previous.run()),
                 now -> requireSameServices(previous.run(), now, run));
     }

@@ -72,7 +72,7 @@ public final class RunCommand implements Callable<Integer> {
         return run.execute(
                 plan.playbooks(),
                 plan.options(options),
-                plan.plan().asked().become(),
+                plan.plan().request().become(),
                 Optional.empty(),
                 now -> plan.check(now, run.secrets()));
     }

@@ -120,7 +120,7 @@ public final class PlanCreation implements AutoCloseable {
                 become,
                 secrets,
                 loaded.playbooks(),
-                resumed.map(run -> run.missed().changes()).orElse(Set.of()),
+                resumed.map(run -> run.missedFollowUps().changes()).orElse(Set.of()),
                 resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
         if (!problems.hasErrors()) {
             OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)

@@ -47,7 +47,7 @@ final class PlanInputHashes {
         }
         plays.stream()
                 .flatMap(p -> p.tasks().stream())
-                .flatMap(t -> t.outlooks().stream())
+                .flatMap(t -> t.hostPlans().stream())
                 .flatMap(o -> o.iterations().stream())
                 .forEach(files::add);
         return files.hashes.entrySet().stream()

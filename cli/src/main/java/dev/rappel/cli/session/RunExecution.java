@@ -50,7 +50,7 @@ public final class RunExecution {
         List<PlanRunner> running = new CopyOnWriteArrayList<>();
         Optional<LiveRunView> live = output.json()
                 ? Optional.empty()
-                : LiveRunView.open(OutputCapabilities.out(secrets), verbose, () -> besides(running), plainListener());
+                : LiveRunView.open(OutputCapabilities.out(secrets), verbose, () -> backgroundStatus(running), plainListener());
         try (DebugLog _ = DebugLog.open(directory.resolve("debug.log"), secrets);
                 Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
             PlanRunner runner = runner(made, directory, journal, live);
@@ -63,7 +63,7 @@ public final class RunExecution {
         }
     }
 
-    private static Map<String, String> besides(List<PlanRunner> running) {
+    private static Map<String, String> backgroundStatus(List<PlanRunner> running) {
         return running.isEmpty() ? Map.of() : running.getFirst().backgroundStatus();
     }
 

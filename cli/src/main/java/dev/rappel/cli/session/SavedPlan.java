@@ -48,7 +48,7 @@ public record SavedPlan(Path file, Plan plan) {
         }
         rejectPipes();
         List<String> extra = new ArrayList<>();
-        for (String saved : plan.asked().extra()) {
+        for (String saved : plan.request().extra()) {
             if (!saved.contains(SecretMasker.MASK)) {
                 extra.add(behindAt(saved));
             } else if (given.hosts().extra().isEmpty()) {
@@ -60,7 +60,7 @@ public record SavedPlan(Path file, Plan plan) {
             }
         }
         extra.addAll(given.hosts().extra());
-        PlanRequest request = plan.asked();
+        PlanRequest request = plan.request();
         return PlaybookOptions.of(new PlanRequest(
                 request.playbooks().stream().map(this::resolvePath).toList(),
                 request.inventories().stream().map(this::resolvePath).toList(),
@@ -76,7 +76,7 @@ public record SavedPlan(Path file, Plan plan) {
      * something else.
      */
     private void rejectPipes() throws Failure {
-        Optional<String> pipe = Stream.concat(plan.asked().inventories().stream(), plan.asked().extra().stream())
+        Optional<String> pipe = Stream.concat(plan.request().inventories().stream(), plan.request().extra().stream())
                 .filter(input -> input.matches("@?/dev/fd/[0-9]+"))
                 .findFirst();
         if (pipe.isPresent()) {
@@ -89,7 +89,7 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     public List<Path> playbooks() {
-        return plan.asked().playbooks().stream()
+        return plan.request().playbooks().stream()
                 .map(this::resolvePath)
                 .map(Path::of)
                 .toList();

@@ -26,7 +26,7 @@ public final class BlockedPlanText {
                 .filter(BlockedPlanText::isBlocked)
                 .toList();
         otherBlockedTasks = blocked.size() - 1L;
-        blocked.getFirst().outlooks().stream()
+        blocked.getFirst().hostPlans().stream()
                 .forEach(on -> on.iterations().forEach(outcome -> {
                     if (outcome instanceof PlannedOutcome.Blocked why) {
                         hosts.computeIfAbsent(why, _ -> new LinkedHashSet<>()).add(on.host());
@@ -35,7 +35,7 @@ public final class BlockedPlanText {
     }
 
     private static boolean isBlocked(TaskPlan task) {
-        return task.outlooks().stream()
+        return task.hostPlans().stream()
                 .flatMap(o -> o.iterations().stream())
                 .anyMatch(PlannedOutcome.Blocked.class::isInstance);
     }

@@ -50,7 +50,7 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
             failures.forEach((host, failure) -> line(events.write(new Event.HostLost(Instant.now(), host, failure))));
             return;
         }
-        new FailureText(OutputCapabilities.err(secrets)).together(failures).forEach(err::println);
+        new FailureText(OutputCapabilities.err(secrets)).renderGrouped(failures).forEach(err::println);
         err.println("rappel: "
                 + failures.size()
                 + " of "

@@ -21,8 +21,8 @@ final class PlanCommandTest {
     private static final PlannedOutcome LATER = new PlannedOutcome.Later("earlier tasks");
     private static final PlannedOutcome BLOCKED = new PlannedOutcome.Blocked("a file", "it is not there", "");
 
-    private static ExitCode code(boolean detailed, PlannedOutcome... outlooks) {
-        TaskPlan.HostOutlook host = new TaskPlan.HostOutlook("h1", List.of(outlooks));
+    private static ExitCode code(boolean detailed, PlannedOutcome... hostPlans) {
+        TaskPlan.HostPlan host = new TaskPlan.HostPlan("h1", List.of(hostPlans));
         TaskPlan task = new TaskPlan(0, "A task", "command", "p.yml:1:1", List.of(host));
         PlayPlan play = new PlayPlan(0, "all", "", false, List.of("h1"), List.of(task));
         PlanRequest asked =

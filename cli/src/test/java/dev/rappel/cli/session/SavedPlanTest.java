@@ -19,19 +19,19 @@ final class SavedPlanTest {
     @TempDir
     private Path directory;
 
-    private static PlanRequest asked(List<String> playbooks, List<String> extra) {
+    private static PlanRequest request(List<String> playbooks, List<String> extra) {
         return new PlanRequest(playbooks, List.of(), Optional.empty(), extra, List.of(), List.of(), false);
     }
 
-    private static SavedPlan saved(PlanRequest asked, List<Plan.FileHash> files) {
-        return new SavedPlan(Path.of("plan.json"), new Plan("7K3", Instant.EPOCH, asked, files, List.of()));
+    private static SavedPlan saved(PlanRequest request, List<Plan.FileHash> files) {
+        return new SavedPlan(Path.of("plan.json"), new Plan("7K3", Instant.EPOCH, request, files, List.of()));
     }
 
     @Test
     void input_files_are_found_at_their_recorded_paths() throws Exception {
         Path playbook = Files.writeString(directory.resolve("far-away.yml"), "[]");
         assertThat(saved(
-                                asked(List.of("./far-away.yml", "gone.yml"), List.of()),
+                                request(List.of("./far-away.yml", "gone.yml"), List.of()),
                                 List.of(new Plan.FileHash(playbook.toString(), "")))
                         .playbooks())
                 .containsExactly(playbook, Path.of("gone.yml"));
@@ -43,7 +43,7 @@ final class SavedPlanTest {
         SavedPlan saved = SavedPlan.among(List.of(file)).orElseThrow();
         assertThat(saved.playbooks()).containsExactly(Path.of("/srv/rappel/playbooks/etcd-rolling-restart.yml"));
         assertThat(saved.plan().plays().get(1).hosts()).containsExactly("etcd1", "etcd3", "etcd2");
-        assertThat(saved.plan().outlooks())
+        assertThat(saved.plan().outcomes())
                 .hasSize(17)
                 .filteredOn(PlannedOutcome.Acts.class::isInstance)
                 .hasSize(2);
@@ -52,14 +52,14 @@ final class SavedPlanTest {
 
     @Test
     void the_plan_command_round_trips_through_a_shell() {
-        PlanRequest asked = asked(List.of("a b.yml"), List.of("{name: 'it''s'}", "to=3.6.14"));
-        assertThat(asked.quotedArguments()).isEqualTo("'a b.yml' -e '{name: '\\''it'\\'''\\''s'\\''}' -e to=3.6.14");
+        PlanRequest request = request(List.of("a b.yml"), List.of("{name: 'it''s'}", "to=3.6.14"));
+        assertThat(request.quotedArguments()).isEqualTo("'a b.yml' -e '{name: '\\''it'\\'''\\''s'\\''}' -e to=3.6.14");
     }
 
     @Test
     void a_plan_from_process_substitution_is_rejected() {
-        SavedPlan plan = saved(asked(List.of("p.yml"), List.of("@/dev/fd/63")), List.of());
-        PlaybookOptions nothing = PlaybookOptions.of(asked(List.of(), List.of()));
+        SavedPlan plan = saved(request(List.of("p.yml"), List.of("@/dev/fd/63")), List.of());
+        PlaybookOptions nothing = PlaybookOptions.of(request(List.of(), List.of()));
         assertThatThrownBy(() -> plan.options(nothing)).hasMessageContaining("@/dev/fd/63 existed only while");
     }
 }

@@ -87,6 +87,6 @@ final class ShippedPlaybooksTest {
                 .getFirst()
                 .tasks()
                 .getFirst();
-        return task.outlooks().getFirst().iterations().getFirst();
+        return task.hostPlans().getFirst().iterations().getFirst();
     }
 }

@@ -23,7 +23,7 @@ public final class NextCommands {
     private final KnownSecrets secrets;
 
     public NextCommands(Plan plan, KnownSecrets secrets) {
-        this.request = plan.asked();
+        this.request = plan.request();
         this.files = plan.files().stream().map(file -> Path.of(file.path())).toList();
         this.secrets = secrets;
     }
@@ -33,7 +33,7 @@ public final class NextCommands {
         List<NextCommand> commands = new ArrayList<>();
         commands.add(resume(run));
         // A new run would skip the tasks that react to a change which this one has made.
-        if (state.missed().tasks().isEmpty()) {
+        if (state.missedFollowUps().tasks().isEmpty()) {
             commands.add(repeat(NextCommand.Purpose.RUN_AGAIN, "run"));
         }
         if (state.isChanged()) {

@@ -100,8 +100,8 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     }
 
     /** Returns the tasks that this run did not reach and a new run would skip. */
-    public MissedFollowUps missed() {
-        return RunState.after(events).missed();
+    public MissedFollowUps missedFollowUps() {
+        return RunState.after(events).missedFollowUps();
     }
 
     /** Returns the run's final event, synthesizing one if the journal has none. */

@@ -228,22 +228,22 @@ public final class RunState {
     }
 
     /** Returns the tasks that a new run would skip if this one ended now. */
-    public synchronized MissedFollowUps missed() {
+    public synchronized MissedFollowUps missedFollowUps() {
         List<String> lines = new ArrayList<>();
         Set<EarlierChange> changes = new HashSet<>();
         for (PlayPlan play : plays) {
             for (TaskPlan task : play.tasks()) {
-                for (TaskPlan.HostOutlook outlook : task.outlooks()) {
-                    HostState host = of(outlook.host());
+                for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
+                    HostState host = of(hostPlan.host());
                     List<Followed> changed = task.follows().stream()
                             .filter(host.changed::contains)
                             .toList();
                     Followed own = new Followed(play.number(), task.number());
                     if (!changed.isEmpty()
                             && host.reached.getOrDefault(own, 0)
-                                    < outlook.iterations().size()) {
-                        lines.add(outlook.host() + "  \"" + task.title() + "\"");
-                        changed.forEach(one -> changes.add(new EarlierChange(outlook.host(), one.play(), one.task())));
+                                    < hostPlan.iterations().size()) {
+                        lines.add(hostPlan.host() + "  \"" + task.title() + "\"");
+                        changed.forEach(one -> changes.add(new EarlierChange(hostPlan.host(), one.play(), one.task())));
                     }
                 }
             }

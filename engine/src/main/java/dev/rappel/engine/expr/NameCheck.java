@@ -173,7 +173,7 @@ final class NameCheck {
         Diagnostic error = Diagnostic.error(
                         ExpressionErrorCode.UNKNOWN_NAME, "undefined variable `" + root + "`", span(first))
                 .label("not declared");
-        Optional<String> instead = AnsibleVariableHints.instead(root);
+        Optional<String> instead = AnsibleVariableHints.hintFor(root);
         if (instead.isPresent()) {
             return error.help(instead.get());
         }

@@ -18,7 +18,7 @@ final class SubexpressionSpans {
     private final EmbeddedPosition place;
     private final List<ExpressionToken> tokens;
     private final Map<Integer, Integer> tokenAt = new HashMap<>();
-    private final Map<Integer, Integer> partner = new HashMap<>();
+    private final Map<Integer, Integer> matchingBracket = new HashMap<>();
 
     SubexpressionSpans(String text, EmbeddedPosition place) {
         this.text = text;
@@ -33,7 +33,7 @@ final class SubexpressionSpans {
             if (token.is("(") || token.is("[") || token.is("{")) {
                 open.push(i);
             } else if ((token.is(")") || token.is("]") || token.is("}")) && !open.isEmpty()) {
-                partner.put(open.pop(), i);
+                matchingBracket.put(open.pop(), i);
             }
         }
     }
@@ -141,7 +141,7 @@ final class SubexpressionSpans {
     }
 
     private Range closing(int bracket) {
-        return range(tokens.get(partner.getOrDefault(bracket, bracket)));
+        return range(tokens.get(matchingBracket.getOrDefault(bracket, bracket)));
     }
 
     private static Range range(ExpressionToken token) {

@@ -54,11 +54,11 @@ public final class ConnectionSettingsCheck {
     /** Adds the collected diagnostics to {@code problems}. */
     public void report(DiagnosticCollector problems) {
         first.forEach((problem, diagnostic) -> {
-            int more = hosts.getOrDefault(problem, new LinkedHashSet<>()).size() - 1;
+            int omitted = hosts.getOrDefault(problem, new LinkedHashSet<>()).size() - 1;
             problems.add(
-                    more < 1
+                    omitted < 1
                             ? diagnostic
-                            : diagnostic.note("also affects " + more + (more == 1 ? " more host" : " more hosts")));
+                            : diagnostic.note("also affects " + omitted + (omitted == 1 ? " more host" : " more hosts")));
         });
     }
 

@@ -90,10 +90,10 @@ final class HostSelector {
         }
         Set<Host> found = new LinkedHashSet<>();
         boolean known = switch (part.names()) {
-            case Names.Exactly(String name) -> exactly(name, found);
+            case Names.Exactly(String name) -> matchName(name, found);
             case Names.Like(String glob) -> {
                 NameGlob matcher = NameGlob.of(glob);
-                yield like(matcher::matches, found);
+                yield matchPattern(matcher::matches, found);
             }
             case Names.Matching(String regex) -> matching(regex, part, found);
         };
@@ -106,7 +106,7 @@ final class HostSelector {
                 .orElse(all);
     }
 
-    private boolean exactly(String name, Set<Host> found) {
+    private boolean matchName(String name, Set<Host> found) {
         Optional<HostGroup> group = inventory.group(name);
         group.ifPresent(g -> found.addAll(inventory.hostsOf(g)));
         if (group.isEmpty() || name.indexOf('.') >= 0) {
@@ -115,7 +115,7 @@ final class HostSelector {
         return group.isPresent();
     }
 
-    private boolean like(Predicate<String> names, Set<Host> found) {
+    private boolean matchPattern(Predicate<String> names, Set<Host> found) {
         boolean known = false;
         for (HostGroup group : inventory.groups()) {
             if (names.test(group.name())) {
@@ -130,7 +130,7 @@ final class HostSelector {
     private boolean matching(String regex, Part part, Set<Host> found) {
         NameRegex matcher = NameRegex.of(regex);
         try {
-            return like(matcher::matches, found);
+            return matchPattern(matcher::matches, found);
         } catch (NameRegex.TooSlow e) {
             failed = true;
             problems.add(Diagnostic.error(

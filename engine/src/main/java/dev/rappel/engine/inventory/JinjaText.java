@@ -117,9 +117,9 @@ final class JinjaText {
         out.append(JinjaExpression.written(found));
     }
 
-    private static void append(StringBuilder out, String more, boolean emit) {
+    private static void append(StringBuilder out, String additional, boolean emit) {
         if (emit) {
-            out.append(more);
+            out.append(additional);
         }
     }
 }

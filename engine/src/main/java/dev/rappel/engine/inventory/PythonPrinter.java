@@ -110,7 +110,7 @@ final class PythonPrinter {
      * Formats a decimal value. Python integers beyond 64 bits are stored as decimals but must be printed as integers.
      */
     private static String number(Value.Decimal decimal) {
-        return YamlScalarRules.whole(decimal.written())
+        return YamlScalarRules.parseInteger(decimal.written())
                 .map(BigInteger::toString)
                 .orElseGet(() -> decimal(decimal.number()));
     }

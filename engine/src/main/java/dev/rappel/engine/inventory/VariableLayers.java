@@ -51,9 +51,9 @@ public final class VariableLayers {
         if (stronger.variables().isEmpty()) {
             return this;
         }
-        List<Layer> more = new ArrayList<>(layers);
-        more.add(stronger);
-        return of(more);
+        List<Layer> extended = new ArrayList<>(layers);
+        extended.add(stronger);
+        return of(extended);
     }
 
     /** Returns a copy with the given layer at the lowest precedence. */
@@ -61,9 +61,9 @@ public final class VariableLayers {
         if (weaker.variables().isEmpty()) {
             return this;
         }
-        List<Layer> more = new ArrayList<>(layers);
-        more.addFirst(weaker);
-        return of(more);
+        List<Layer> extended = new ArrayList<>(layers);
+        extended.addFirst(weaker);
+        return of(extended);
     }
 
     public List<Layer> layers() {

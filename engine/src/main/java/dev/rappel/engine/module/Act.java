@@ -65,26 +65,26 @@ public record Act(
     }
 
     /** Returns a copy with its effects replaced. */
-    public Act having(List<? extends Effect> known) {
+    public Act withEffects(List<? extends Effect> known) {
         return new Act(kind, subject, place, description, difference, disrupts, steps, List.copyOf(known));
     }
 
     /** Returns this act with more effects; it {@link #disrupts} if one is a {@link Disruption}. */
-    public Act declaring(List<? extends Effect> more) {
+    public Act withAddedEffects(List<? extends Effect> additional) {
         return new Act(
                 kind,
                 subject,
                 place,
                 description,
                 difference,
-                disrupts || more.stream().anyMatch(Disruption.class::isInstance),
+                disrupts || additional.stream().anyMatch(Disruption.class::isInstance),
                 steps,
-                Stream.<Effect>concat(effects.stream(), more.stream()).toList());
+                Stream.<Effect>concat(effects.stream(), additional.stream()).toList());
     }
 
     /** Returns a copy with the given {@link Effect#details}. */
-    public Act detailing(Map<String, String> details) {
-        return declaring(List.of(new ActDetails(details)));
+    public Act withDetails(Map<String, String> details) {
+        return withAddedEffects(List.of(new ActDetails(details)));
     }
 
     /** Returns the merged {@link Effect#details} of this act's effects. */

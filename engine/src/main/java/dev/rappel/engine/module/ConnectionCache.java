@@ -22,12 +22,12 @@ public final class ConnectionCache implements AutoCloseable {
         T make() throws Failure, InterruptedException;
     }
 
-    private record Entry(Object of, AutoCloseable thing) {}
+    private record Entry(Object of, AutoCloseable resource) {}
 
     /** Holds the entry for one name. The lock is required to create the entry, but not to evict it. */
     private static final class Slot {
-        private final ReentrantLock making = new ReentrantLock();
-        private final AtomicReference<@Nullable Entry> thing = new AtomicReference<>();
+        private final ReentrantLock creationLock = new ReentrantLock();
+        private final AtomicReference<@Nullable Entry> entry = new AtomicReference<>();
     }
 
     private final Map<Object, Slot> slots = new ConcurrentHashMap<>();
@@ -44,31 +44,31 @@ public final class ConnectionCache implements AutoCloseable {
             Object name, Object of, Class<T> type, Predicate<T> isUsable, Factory<T> factory)
             throws Failure, InterruptedException {
         Slot slot = slots.computeIfAbsent(name, _ -> new Slot());
-        slot.making.lockInterruptibly();
+        slot.creationLock.lockInterruptibly();
         try {
-            Entry cached = slot.thing.get();
+            Entry cached = slot.entry.get();
             if (cached != null && cached.of().equals(of)) {
-                T thing = type.cast(cached.thing());
-                if (isUsable.test(thing)) {
-                    return thing;
+                T resource = type.cast(cached.resource());
+                if (isUsable.test(resource)) {
+                    return resource;
                 }
             }
-            if (cached != null && slot.thing.compareAndSet(cached, null)) {
+            if (cached != null && slot.entry.compareAndSet(cached, null)) {
                 closeQuietly(cached);
             }
             T made = factory.make();
-            slot.thing.set(new Entry(of, made));
+            slot.entry.set(new Entry(of, made));
             return made;
         } finally {
-            slot.making.unlock();
+            slot.creationLock.unlock();
         }
     }
 
     /** Returns the object cached under a name, whatever its inputs, without creating one. */
     public <T extends AutoCloseable> Optional<T> find(Object name, Class<T> type) {
         return Optional.ofNullable(slots.get(name))
-                .flatMap(slot -> Optional.ofNullable(slot.thing.get()))
-                .map(thing -> type.cast(thing.thing()));
+                .flatMap(slot -> Optional.ofNullable(slot.entry.get()))
+                .map(entry -> type.cast(entry.resource()));
     }
 
     /** Closes all entries. Later lookups create new ones. */
@@ -86,17 +86,17 @@ public final class ConnectionCache implements AutoCloseable {
     public Runnable release() {
         List<Entry> evicted = new ArrayList<>();
         for (Slot slot : slots.values()) {
-            Entry thing = slot.thing.getAndSet(null);
-            if (thing != null) {
-                evicted.add(thing);
+            Entry entry = slot.entry.getAndSet(null);
+            if (entry != null) {
+                evicted.add(entry);
             }
         }
         return () -> evicted.forEach(ConnectionCache::closeQuietly);
     }
 
-    private static void closeQuietly(Entry thing) {
+    private static void closeQuietly(Entry entry) {
         try {
-            thing.thing().close();
+            entry.resource().close();
         } catch (Exception alreadyGone) {
             // It is released with the underlying connection anyway.
         }

@@ -35,7 +35,7 @@ public final class FileStatusBatch {
     private FileStatusBatch() {}
 
     /** Returns shell code that sets the variable, or "" if batching gains nothing. */
-    public static String ask(List<Script> scripts) {
+    public static String prelude(List<Script> scripts) {
         List<String> paths = scripts.stream()
                 .filter(script -> script.text().contains(VARIABLE))
                 .flatMap(script -> script.parameters().stream().limit(1))

@@ -63,7 +63,7 @@ public record Script(
     }
 
     /** Returns a copy with the given impact. */
-    public Script having(Impact known) {
+    public Script withImpact(Impact known) {
         return new Script(text, parameters, environment, deadline, known);
     }
 

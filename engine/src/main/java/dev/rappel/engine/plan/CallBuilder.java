@@ -229,8 +229,8 @@ final class CallBuilder<A extends Record> {
     private Optional<Value> value(TemplatedValue input) {
         return switch (TemplatedValueEvaluator.evaluate(input, names)) {
             case EvaluationResult.Known(Value value) -> Optional.of(value);
-            case EvaluationResult.Unknown(var more) -> {
-                unknown.addAll(more);
+            case EvaluationResult.Unknown(var additional) -> {
+                unknown.addAll(additional);
                 yield Optional.empty();
             }
             case EvaluationResult.Failed(var diagnostic) -> {

@@ -312,7 +312,7 @@ public final class CallResolver {
             switch (TemplatedValueEvaluator.evaluate(task.delegateTo().get(), names)) {
                 case EvaluationResult.Known(Value.Scalar scalar) -> on = scalar.written();
                 case EvaluationResult.Known _ -> {}
-                case EvaluationResult.Unknown(var more) -> unknown.addAll(more);
+                case EvaluationResult.Unknown(var additional) -> unknown.addAll(additional);
                 case EvaluationResult.Failed(var diagnostic) -> {
                     return new CallResolution.Invalid(diagnostic);
                 }

@@ -157,8 +157,8 @@ final class DisruptionPlanner {
             this.calls = calls;
             this.access = access;
             this.outcomes = plan.tasks().stream()
-                    .map(task -> task.outlooks().stream()
-                            .collect(Collectors.toMap(TaskPlan.HostOutlook::host, TaskPlan.HostOutlook::iterations)))
+                    .map(task -> task.hostPlans().stream()
+                            .collect(Collectors.toMap(TaskPlan.HostPlan::host, TaskPlan.HostPlan::iterations)))
                     .toList();
         }
 
@@ -374,12 +374,12 @@ final class DisruptionPlanner {
         }
 
         private TaskPlan withBlocks(TaskPlan task) {
-            return task.withOutlooks(task.outlooks().stream()
-                    .map(outlook ->
-                            outlook.withIterations(IntStream.range(0, outlook.iterations().size())
+            return task.withHostPlans(task.hostPlans().stream()
+                    .map(hostPlan ->
+                            hostPlan.withIterations(IntStream.range(0, hostPlan.iterations().size())
                                     .mapToObj(iteration -> blocked.getOrDefault(
-                                            new Place(outlook.host(), task.number(), iteration),
-                                            outlook.iterations().get(iteration)))
+                                            new Place(hostPlan.host(), task.number(), iteration),
+                                            hostPlan.iterations().get(iteration)))
                                     .toList()))
                     .toList());
         }

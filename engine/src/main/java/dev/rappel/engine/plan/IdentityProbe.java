@@ -19,8 +19,8 @@ public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts
     public List<HostIdentity> of(List<PlayPlan> plays, int forks) throws Failure, InterruptedException {
         boolean mayChange = plays.stream()
                 .flatMap(play -> play.tasks().stream())
-                .flatMap(task -> task.outlooks().stream())
-                .flatMap(outlook -> outlook.iterations().stream())
+                .flatMap(task -> task.hostPlans().stream())
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
                 .anyMatch(PlannedOutcome::mayChange);
         if (!mayChange) {
             return List.of();

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  *
  * @param id a short identifier, such as {@code 7K3}
  * @param made when the hosts were observed
- * @param asked the command-line request, sufficient to read the same files again
+ * @param request the command-line request, sufficient to read the same files again
  * @param files the SHA-256 of every local file used, sorted by absolute path
  * @param plays the plays in execution order
  * @param identities the service instances that the plan is bound to
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record Plan(
         String id,
         Instant made,
-        PlanRequest asked,
+        PlanRequest request,
         List<FileHash> files,
         List<PlayPlan> plays,
         List<HostIdentity> identities,
@@ -33,29 +33,29 @@ public record Plan(
     }
 
     /** Creates a plan that has no service identities and does not resume a run. */
-    public Plan(String id, Instant made, PlanRequest asked, List<FileHash> files, List<PlayPlan> plays) {
-        this(id, made, asked, files, plays, List.of(), ResumeState.NONE, false);
+    public Plan(String id, Instant made, PlanRequest request, List<FileHash> files, List<PlayPlan> plays) {
+        this(id, made, request, files, plays, List.of(), ResumeState.NONE, false);
     }
 
     /** A local file used by the plan. */
     public record FileHash(String path, String sha256) {}
 
     /** Returns the outcomes of all tasks on all hosts, in order. */
-    public Stream<PlannedOutcome> outlooks() {
+    public Stream<PlannedOutcome> outcomes() {
         return plays.stream()
                 .flatMap(p -> p.tasks().stream())
-                .flatMap(t -> t.outlooks().stream())
+                .flatMap(t -> t.hostPlans().stream())
                 .flatMap(o -> o.iterations().stream());
     }
 
     /** Whether a run is known to change anything. */
     public boolean changes() {
-        return outlooks().anyMatch(PlannedOutcome::changes);
+        return outcomes().anyMatch(PlannedOutcome::changes);
     }
 
     /** Whether any task is blocked, in which case a run is refused. */
     public boolean blocked() {
-        return outlooks().anyMatch(PlannedOutcome.Blocked.class::isInstance);
+        return outcomes().anyMatch(PlannedOutcome.Blocked.class::isInstance);
     }
 
     /**

@@ -78,7 +78,7 @@ public final class PlanDifference {
                     .filter(planned::isReplacedBy)
                     .forEach(current -> lines.add(planned.describeReplacement(current)));
         }
-        boolean outage = now.outlooks()
+        boolean outage = now.outcomes()
                 .flatMap(outcome -> outcome.changingActs().stream())
                 .anyMatch(Act::causesOutage);
         if (outage) {
@@ -136,23 +136,23 @@ public final class PlanDifference {
         }
         for (int t = 0; t < after.tasks().size(); t++) {
             TaskPlan task = after.tasks().get(t);
-            for (TaskPlan.HostOutlook outlook : task.outlooks()) {
-                if (!isApproved(before, after, t, outlook)) {
-                    lines.add(outlook.host() + ": \"" + task.title() + "\" would make different changes");
+            for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
+                if (!isApproved(before, after, t, hostPlan)) {
+                    lines.add(hostPlan.host() + ": \"" + task.title() + "\" would make different changes");
                 }
             }
-            if (before.tasks().get(t).outlooks().size() != task.outlooks().size()) {
+            if (before.tasks().get(t).hostPlans().size() != task.hostPlans().size()) {
                 lines.add("\"" + task.title() + "\" applies to different hosts");
             }
         }
     }
 
-    private boolean isApproved(PlayPlan before, PlayPlan after, int number, TaskPlan.HostOutlook now) {
+    private boolean isApproved(PlayPlan before, PlayPlan after, int number, TaskPlan.HostPlan now) {
         TaskPlan saved = before.tasks().get(number);
         TaskPlan task = after.tasks().get(number);
         String host = now.host();
-        List<Act> roleActs = task.outlooks().stream()
-                .flatMap(outlook -> acts(outlook.iterations()).stream())
+        List<Act> roleActs = task.hostPlans().stream()
+                .flatMap(hostPlan -> acts(hostPlan.iterations()).stream())
                 .filter(Act::followsRole)
                 .toList();
         List<Act> needed = acts(now.iterations()).stream()
@@ -172,7 +172,7 @@ public final class PlanDifference {
         if (saved.on(host).isEmpty()) {
             // A run_once task runs on the first host of its batch, which may differ from the saved
             // plan's.
-            return saved.outlooks().stream().map(TaskPlan.HostOutlook::iterations).anyMatch(approves);
+            return saved.hostPlans().stream().map(TaskPlan.HostPlan::iterations).anyMatch(approves);
         }
         if (approves.test(saved.iterations(host))) {
             return true;

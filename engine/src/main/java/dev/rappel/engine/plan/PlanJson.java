@@ -40,7 +40,7 @@ public final class PlanJson {
         ObjectNode node = JSON.objectNode();
         node.put("kind", KIND).put("format", FORMAT).put("id", plan.id());
         node.put("made", plan.made().toString());
-        node.set("asked", asked(plan.asked()));
+        node.set("asked", writeRequest(plan.request()));
         ArrayNode files = node.putArray("files");
         plan.files().forEach(f -> {
             ObjectNode file = files.addObject();
@@ -65,15 +65,15 @@ public final class PlanJson {
         return node;
     }
 
-    private ObjectNode asked(PlanRequest asked) {
+    private ObjectNode writeRequest(PlanRequest request) {
         ObjectNode node = JSON.objectNode();
-        list(node, "playbooks", asked.playbooks());
-        list(node, "inventories", asked.inventories());
-        asked.limit().ifPresent(l -> node.set("limit", texts.text(l)));
-        list(node, "extra", asked.extra());
-        list(node, "tags", asked.tags());
-        list(node, "skip_tags", asked.skipTags());
-        return node.put("become", asked.become());
+        list(node, "playbooks", request.playbooks());
+        list(node, "inventories", request.inventories());
+        request.limit().ifPresent(l -> node.set("limit", texts.text(l)));
+        list(node, "extra", request.extra());
+        list(node, "tags", request.tags());
+        list(node, "skip_tags", request.skipTags());
+        return node.put("become", request.become());
     }
 
     private void list(ObjectNode node, String name, List<String> strings) {
@@ -124,7 +124,7 @@ public final class PlanJson {
             list(node, "changed_earlier", task.changedEarlier());
         }
         ArrayNode hosts = node.putArray("hosts");
-        for (TaskPlan.HostOutlook host : task.outlooks()) {
+        for (TaskPlan.HostPlan host : task.hostPlans()) {
             ObjectNode one = hosts.addObject();
             one.put("host", host.host());
             ArrayNode iterations = one.putArray("turns");
@@ -245,10 +245,10 @@ public final class PlanJson {
                 strings(node.path("changed_earlier")),
                 each(
                         node.path("hosts"),
-                        h -> new TaskPlan.HostOutlook(text(h, "host"), each(h.path("turns"), PlanJson::readOutlook))));
+                        h -> new TaskPlan.HostPlan(text(h, "host"), each(h.path("turns"), PlanJson::readOutcome))));
     }
 
-    private static PlannedOutcome readOutlook(JsonNode node) {
+    private static PlannedOutcome readOutcome(JsonNode node) {
         return switch (text(node, "outlook")) {
             case "same" ->
                 new PlannedOutcome.Same(node.has("message") ? Optional.of(text(node, "message")) : Optional.empty());

@@ -173,10 +173,10 @@ public final class Planner {
                         planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
         List<List<PlannedCallResult>> iterations =
                 hostIterations.stream().map(HostIterations::iterations).toList();
-        List<TaskPlan.HostOutlook> outlooks = new ArrayList<>();
+        List<TaskPlan.HostPlan> hostPlans = new ArrayList<>();
         for (int i = 0; i < executors.size(); i++) {
             List<PlannedCallResult> own = iterations.get(i);
-            outlooks.add(new TaskPlan.HostOutlook(
+            hostPlans.add(new TaskPlan.HostPlan(
                     executors.get(i),
                     own.stream().map(PlannedCallResult::outcome).toList()));
             List<Value.MapValue> results =
@@ -194,8 +194,8 @@ public final class Planner {
             }
         }
         printsMessages |= iterations.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
-        changes |= outlooks.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
-        unpredictable |= outlooks.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::isUnpredictable);
+        changes |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
+        unpredictable |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::isUnpredictable);
         return new TaskPlan(
                 number,
                 title(play, task, executors),
@@ -205,7 +205,7 @@ public final class Planner {
                 executors.stream()
                         .filter(host -> calls.isChangedEarlier(task, host))
                         .toList(),
-                outlooks);
+                hostPlans);
     }
 
     /**

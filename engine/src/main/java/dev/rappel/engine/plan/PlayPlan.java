@@ -45,9 +45,9 @@ public record PlayPlan(
         Map<String, Integer> lastStart = new HashMap<>();
         if (!clusters.isEmpty()) {
             for (TaskPlan task : tasks) {
-                for (TaskPlan.HostOutlook outlook : task.outlooks()) {
-                    if (outlook.iterations().stream().anyMatch(PlayPlan::starts)) {
-                        lastStart.put(outlook.host(), task.number());
+                for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
+                    if (hostPlan.iterations().stream().anyMatch(PlayPlan::starts)) {
+                        lastStart.put(hostPlan.host(), task.number());
                     }
                 }
             }
@@ -60,8 +60,8 @@ public record PlayPlan(
     public boolean involvesOutage() {
         return allowsOutage
                 || tasks.stream()
-                        .flatMap(task -> task.outlooks().stream())
-                        .flatMap(outlook -> outlook.iterations().stream())
+                        .flatMap(task -> task.hostPlans().stream())
+                        .flatMap(hostPlan -> hostPlan.iterations().stream())
                         .flatMap(outcome -> outcome.changingActs().stream())
                         .anyMatch(Act::causesOutage);
     }

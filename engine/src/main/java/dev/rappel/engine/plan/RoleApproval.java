@@ -17,8 +17,8 @@ public final class RoleApproval {
     public static boolean covers(PlayPlan play, TaskPlan task, String host, Act act) {
         return act.followsRole()
                 && (play.tasks().stream().flatMap(t -> t.iterations(host).stream()).anyMatch(PlannedOutcome::mayChange)
-                        || task.outlooks().stream()
-                                .flatMap(outlook -> outlook.iterations().stream())
+                        || task.hostPlans().stream()
+                                .flatMap(hostPlan -> hostPlan.iterations().stream())
                                 .flatMap(iteration -> iteration.changingActs().stream())
                                 .anyMatch(planned -> ActSignature.sameTarget(planned, act)));
     }
@@ -33,9 +33,9 @@ public final class RoleApproval {
             return List.of();
         }
         String last = play.hosts().getLast();
-        boolean othersSkipped = task.outlooks().stream()
-                .filter(outlook -> !outlook.host().equals(last))
-                .flatMap(outlook -> outlook.iterations().stream())
+        boolean othersSkipped = task.hostPlans().stream()
+                .filter(hostPlan -> !hostPlan.host().equals(last))
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
                 .allMatch(PlannedOutcome.Skipped.class::isInstance);
         return othersSkipped ? task.iterations(last) : List.of();
     }

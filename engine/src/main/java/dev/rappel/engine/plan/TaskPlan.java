@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param where {@code file:line:column}
  * @param follows the earlier tasks whose {@code changed} result this task tests
  * @param changedEarlier the hosts that it changed in the run being resumed
- * @param outlooks the outcomes on each host that runs it, in the play's order
+ * @param hostPlans the outcomes on each host that runs it, in the play's order
  */
 public record TaskPlan(
         int number,
@@ -22,53 +22,53 @@ public record TaskPlan(
         String where,
         List<Followed> follows,
         List<String> changedEarlier,
-        List<HostOutlook> outlooks) {
+        List<HostPlan> hostPlans) {
     public TaskPlan {
         follows = List.copyOf(follows);
         changedEarlier = List.copyOf(changedEarlier);
-        outlooks = List.copyOf(outlooks);
+        hostPlans = List.copyOf(hostPlans);
     }
 
     /** Identifies a task by play and task index. */
     public record Followed(int play, int task) {}
 
     /** Creates a plan for a task that does not depend on another task's changes. */
-    public TaskPlan(int number, String title, String module, String where, List<HostOutlook> outlooks) {
-        this(number, title, module, where, List.of(), List.of(), outlooks);
+    public TaskPlan(int number, String title, String module, String where, List<HostPlan> hostPlans) {
+        this(number, title, module, where, List.of(), List.of(), hostPlans);
     }
 
     /**
      * @param host the host that the task runs for
      * @param iterations one outcome per iteration
      */
-    public record HostOutlook(String host, List<PlannedOutcome> iterations) {
-        public HostOutlook {
+    public record HostPlan(String host, List<PlannedOutcome> iterations) {
+        public HostPlan {
             iterations = List.copyOf(iterations);
         }
 
-        HostOutlook withIterations(List<PlannedOutcome> others) {
-            return new HostOutlook(host, others);
+        HostPlan withIterations(List<PlannedOutcome> others) {
+            return new HostPlan(host, others);
         }
     }
 
     /** Whether the task waits for user input. */
-    public boolean asks() {
-        return outlooks.stream()
+    public boolean isInteractive() {
+        return hostPlans.stream()
                 .flatMap(o -> o.iterations().stream())
                 .anyMatch(iteration -> iteration instanceof PlannedOutcome.Acts(var acts, var _, var _)
                         && acts.stream().anyMatch(a -> a.kind() == Act.Kind.ASK));
     }
 
-    public Optional<HostOutlook> on(String host) {
-        return outlooks.stream().filter(o -> o.host().equals(host)).findFirst();
+    public Optional<HostPlan> on(String host) {
+        return hostPlans.stream().filter(o -> o.host().equals(host)).findFirst();
     }
 
-    TaskPlan withOutlooks(List<HostOutlook> others) {
+    TaskPlan withHostPlans(List<HostPlan> others) {
         return new TaskPlan(number, title, module, where, follows, changedEarlier, others);
     }
 
     /** The outcomes on a host; none if the task was not planned there. */
     public List<PlannedOutcome> iterations(String host) {
-        return on(host).map(HostOutlook::iterations).orElse(List.of());
+        return on(host).map(HostPlan::iterations).orElse(List.of());
     }
 }

@@ -116,10 +116,10 @@ public final class ValueJson {
             case "$whole" -> new Value.Int(node.path("number").longValue(), written);
             case "$bool" -> new Value.Bool(node.path("truth").booleanValue(), written);
             case "$decimal" -> new Value.Decimal(Double.parseDouble(written), written);
-            case "$time" -> new Value.Time(DurationText.parse(written).orElseThrow(() -> bad(node)), written);
-            case "$version" -> VersionNumber.parse(written).orElseThrow(() -> bad(node));
-            case "$size" -> DataSize.parse(written).orElseThrow(() -> bad(node));
-            case "$mode" -> FileMode.parse(written).orElseThrow(() -> bad(node));
+            case "$time" -> new Value.Time(DurationText.parse(written).orElseThrow(() -> malformed(node)), written);
+            case "$version" -> VersionNumber.parse(written).orElseThrow(() -> malformed(node));
+            case "$size" -> DataSize.parse(written).orElseThrow(() -> malformed(node));
+            case "$mode" -> FileMode.parse(written).orElseThrow(() -> malformed(node));
             default -> plain(node);
         };
     }
@@ -130,7 +130,7 @@ public final class ValueJson {
         return new Value.MapValue(fields);
     }
 
-    private static IllegalArgumentException bad(JsonNode node) {
+    private static IllegalArgumentException malformed(JsonNode node) {
         return new IllegalArgumentException("not a value: " + node);
     }
 }

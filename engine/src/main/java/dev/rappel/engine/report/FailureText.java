@@ -35,7 +35,7 @@ public final class FailureText {
     }
 
     /** Renders the failures of several hosts, grouping those with the same cause. */
-    public List<String> together(SequencedMap<String, Failure> byHost) {
+    public List<String> renderGrouped(SequencedMap<String, Failure> byHost) {
         if (byHost.size() == 1) {
             return lines("", byHost.firstEntry().getValue());
         }

@@ -99,7 +99,7 @@ public final class HtmlReport {
         return new Page(
                 title(),
                 run.name(),
-                run.plan().asked().quotedArguments(),
+                run.plan().request().quotedArguments(),
                 DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT)
                         .format(run.began().atZone(zone)),
                 OutputSanitizer.time(run.took()),
@@ -125,7 +125,7 @@ public final class HtmlReport {
      * Returns the playbook names without their paths, which appear in the command below the title.
      */
     private String title() {
-        return run.plan().asked().playbooks().stream()
+        return run.plan().request().playbooks().stream()
                 .map(file -> file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", ""))
                 .collect(Collectors.joining(", "));
     }

@@ -56,12 +56,12 @@ public final class PlanText {
      */
     public String end(Plan plan, Optional<String> saved) {
         long blocked =
-                plan.outlooks().filter(PlannedOutcome.Blocked.class::isInstance).count();
-        boolean later = plan.outlooks().anyMatch(PlannedOutcome.Later.class::isInstance);
+                plan.outcomes().filter(PlannedOutcome.Blocked.class::isInstance).count();
+        boolean later = plan.outcomes().anyMatch(PlannedOutcome.Later.class::isInstance);
         if (blocked == 0 && !plan.changes() && !later) {
             String hosts = QuantityText.count(hosts(plan), "host");
             // If every task was skipped, nothing was checked, so do not claim "up to date".
-            return plan.outlooks().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
+            return plan.outcomes().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
                     ? style.paint(TextStyle.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
                     : style.paint(TextStyle.BOLD, "Nothing to do.") + style.text(" No task applies to the " + hosts + ".");
         }
@@ -87,7 +87,7 @@ public final class PlanText {
 
     private String head(Plan plan, Duration observing) {
         List<String> parts = new ArrayList<>();
-        parts.add(style.paint(TextStyle.BOLD, "plan") + "  " + style.line(plan.asked().line()));
+        parts.add(style.paint(TextStyle.BOLD, "plan") + "  " + style.line(plan.request().line()));
         parts.add(QuantityText.count(hosts(plan), "host"));
         parts.add("observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
         return String.join("   ", parts);
@@ -201,7 +201,7 @@ public final class PlanText {
     /** Returns a task's lines, keyed by the hosts that share them. */
     private SequencedMap<String, List<String>> groupByLines(PlayPlan play, TaskPlan task) {
         SequencedMap<List<String>, List<String>> hosts = new LinkedHashMap<>();
-        task.outlooks()
+        task.hostPlans()
                 .forEach(o -> hosts.computeIfAbsent(outcomeText.lines(o.iterations()), _ -> new ArrayList<>())
                         .add(o.host()));
         SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
@@ -217,7 +217,7 @@ public final class PlanText {
 
     private List<String> shownTitles(PlayPlan play) {
         return play.tasks().stream()
-                .filter(t -> t.outlooks().stream()
+                .filter(t -> t.hostPlans().stream()
                         .anyMatch(o -> !outcomeText.lines(o.iterations()).isEmpty()))
                 .map(TaskPlan::title)
                 .toList();
@@ -246,14 +246,14 @@ public final class PlanText {
         SequencedSet<String> hosts = new LinkedHashSet<>();
         plan.plays().stream()
                 .flatMap(p -> p.tasks().stream())
-                .flatMap(t -> t.outlooks().stream())
+                .flatMap(t -> t.hostPlans().stream())
                 .filter(o -> o.iterations().stream().anyMatch(PlannedOutcome::changes))
                 .forEach(o -> hosts.add(o.host()));
         return hosts.size();
     }
 
     private static long restarts(Plan plan) {
-        return plan.outlooks()
+        return plan.outcomes()
                 .flatMap(o ->
                         o instanceof PlannedOutcome.Acts acts ? acts.acts().stream() : java.util.stream.Stream.of())
                 .filter(a -> a.kind() == Act.Kind.INTERRUPT || a.disrupts())

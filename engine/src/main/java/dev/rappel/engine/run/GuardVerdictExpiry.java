@@ -68,7 +68,7 @@ final class GuardVerdictExpiry {
      */
     static GuardVerdictExpiry from(HostAccess host, int attempt, List<Step> steps)
             throws Failure, InterruptedException {
-        ScriptResult reply = host.run(Script.of(UPTIME, UPTIME_TIMEOUT).having(Script.Impact.NONE));
+        ScriptResult reply = host.run(Script.of(UPTIME, UPTIME_TIMEOUT).withImpact(Script.Impact.NONE));
         return new GuardVerdictExpiry(
                 reply.out().strip(),
                 BASE_VALIDITY_SECONDS << (attempt - 1),

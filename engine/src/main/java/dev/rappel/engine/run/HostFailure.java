@@ -59,11 +59,11 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
 
     /** Names the host and the number of others with the same failure. */
     private static String describeHosts(HostFailure first, List<HostFailure> all) {
-        long more = all.stream()
+        long omitted = all.stream()
                         .filter(w -> w.failure().what().equals(first.failure().what()))
                         .count()
                 - 1;
-        return first.host() + (more == 0 ? "" : " and " + more + (more == 1 ? " other" : " others"));
+        return first.host() + (omitted == 0 ? "" : " and " + omitted + (omitted == 1 ? " other" : " others"));
     }
 
     private boolean isUnreachable() {

@@ -155,8 +155,8 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
         return IntStream.range(0, task)
                 .filter(this::isDelegated)
                 .mapToObj(plan.tasks()::get)
-                .flatMap(delegated -> delegated.outlooks().stream())
-                .flatMap(outlook -> outlook.iterations().stream())
+                .flatMap(delegated -> delegated.hostPlans().stream())
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
                 .flatMap(outcome -> outcome.changingActs().stream())
                 .anyMatch(other -> other.place().equals(act.place()));
     }

@@ -200,7 +200,7 @@ public final class PlanRunner {
         } else if (failure.kind() == Failure.Kind.PUT_BACK) {
             help.set(0, HostFailure.withRerunAdvice(failure.help()));
         }
-        help.add(context.state().missed().help(context.settings().secrets()::mask));
+        help.add(context.state().missedFollowUps().help(context.settings().secrets()::mask));
         return failure.help(
                 String.join("\n", help.stream().filter(line -> !line.isEmpty()).toList()));
     }
@@ -275,7 +275,7 @@ public final class PlanRunner {
         }
         for (PlayPlan play : plan.plays()) {
             for (TaskPlan task : play.tasks()) {
-                if (task.asks()) {
+                if (task.isInteractive()) {
                     throw Failure.of(Failure.Kind.REFUSED, "task `" + task.title() + "` prompts for input")
                             .why(why)
                             .help("run the playbook in a terminal, or give the task at " + task.where()

@@ -70,10 +70,10 @@ final class PlannedActs {
         } else {
             // A run_once task runs on the first host of its batch, which may differ from the
             // plan's.
-            task.outlooks().forEach(outlook -> outcomes.addAll(outcomesAt(outlook.iterations(), iteration)));
+            task.hostPlans().forEach(hostPlan -> outcomes.addAll(outcomesAt(hostPlan.iterations(), iteration)));
         }
         return new PlannedActs(
-                play, task, host, outcomes, delegated && task.outlooks().size() > 1, Optional.empty());
+                play, task, host, outcomes, delegated && task.hostPlans().size() > 1, Optional.empty());
     }
 
     /** Returns a copy that uses the host's baseline, if that has observed this call. */
@@ -138,8 +138,8 @@ final class PlannedActs {
     }
 
     private Stream<Act> plannedOnAnyHost() {
-        return task.outlooks().stream()
-                .flatMap(outlook -> outlook.iterations().stream())
+        return task.hostPlans().stream()
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
                 .flatMap(outcome -> outcome.changingActs().stream());
     }
 

@@ -36,9 +36,9 @@ final class PlannedInterruptions {
         }
         for (TaskPlan planned : plan.tasks()) {
             Task task = play.tasks().get(planned.number());
-            List<String> later = planned.outlooks().stream()
-                    .filter(outlook -> outlook.iterations().stream().anyMatch(PlannedOutcome.Later.class::isInstance))
-                    .map(TaskPlan.HostOutlook::host)
+            List<String> later = planned.hostPlans().stream()
+                    .filter(hostPlan -> hostPlan.iterations().stream().anyMatch(PlannedOutcome.Later.class::isInstance))
+                    .map(TaskPlan.HostPlan::host)
                     .toList();
             if (!later.isEmpty()
                     && modules.module(task.module()).mayDisrupt(task.arguments().keySet())) {

@@ -81,7 +81,7 @@ final class Rollback {
             boolean succeeded = false;
             try {
                 // Check before undoing anything, so that a denial cannot leave a partial rollback.
-                initialApproval = Optional.of(ask(guarded.get(), 1));
+                initialApproval = Optional.of(requestApproval(guarded.get(), 1));
                 Optional<Failure> stuck = all(changes);
                 succeeded = stuck.isEmpty();
                 return stuck;
@@ -99,7 +99,7 @@ final class Rollback {
      *
      * @throws Failure of kind STUCK if the guard denies the interruption
      */
-    private GuardApproval ask(StartedChange guarded, int attempt) throws Failure, InterruptedException {
+    private GuardApproval requestApproval(StartedChange guarded, int attempt) throws Failure, InterruptedException {
         TaskHostAccess host = host(guarded);
         GuardVerdictExpiry answer = GuardVerdictExpiry.from(host, attempt, steps(guarded));
         if (guarded.guardUndo(host) instanceof GuardVerdict.Denied denied) {
@@ -125,7 +125,7 @@ final class Rollback {
                 failures.addAll(services.awaitMembers(changes));
             }
             failures.addAll(new RollbackVerification(changes, failures.isEmpty()).all());
-            return together(failures);
+            return merge(failures);
         }
     }
 
@@ -190,7 +190,7 @@ final class Rollback {
                 steps(change),
                 attempt -> attempt == 1 && first.isPresent()
                         ? first.get().expiry()
-                        : ask(change, attempt).expiry());
+                        : requestApproval(change, attempt).expiry());
     }
 
     /** Runs steps, checking the service guards first if the steps interrupt a member. */
@@ -212,14 +212,14 @@ final class Rollback {
     /** Runs a guard check; attempts are numbered from 1. */
     @FunctionalInterface
     private interface Permission {
-        GuardVerdictExpiry ask(int attempt) throws Failure, InterruptedException;
+        GuardVerdictExpiry requestApproval(int attempt) throws Failure, InterruptedException;
     }
 
     /** Runs steps right after a guard check, and repeats the check if its verdict expires first. */
     private void whileAllowed(StartedChange change, List<Step> steps, Permission permission)
             throws Failure, InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            GuardVerdictExpiry answer = permission.ask(attempt);
+            GuardVerdictExpiry answer = permission.requestApproval(attempt);
             try {
                 for (Step step : steps) {
                     runStep(change, step, Optional.of(answer));
@@ -272,7 +272,7 @@ final class Rollback {
     }
 
     /** Merges failures into the first one. */
-    private static Optional<Failure> together(List<Failure> failures) {
+    private static Optional<Failure> merge(List<Failure> failures) {
         if (failures.size() < 2) {
             return failures.stream().findFirst();
         }

@@ -59,7 +59,7 @@ final class SharedPrompts {
     /** Prompts like {@link Prompter#answer}, but once per batch. */
     Optional<String> answer(Event.TaskPlace place, String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
-        SharedQuestion asked = asked(place, question);
+        SharedQuestion asked = sharedQuestion(place, question);
         if (asked.first.equals(place)) {
             try {
                 asked.answer.complete(prompter.answer(question, deadline));
@@ -78,7 +78,7 @@ final class SharedPrompts {
         }
     }
 
-    private synchronized SharedQuestion asked(Event.TaskPlace place, String question) {
+    private synchronized SharedQuestion sharedQuestion(Event.TaskPlace place, String question) {
         List<SharedQuestion> batch = batches.computeIfAbsent(place.host(), _ -> new ArrayList<>());
         SharedQuestion asked = batch.stream()
                 .filter(a -> a.isFor(place, question))

@@ -103,7 +103,7 @@ final class FileInstallScript {
     // guarantees integrity, and the sender withholds the last chunk until it has verified that the
     // local
     // file still matches the hash.
-    static final String FROM_STDIN = ShellProcessId.NAME_ITSELF + PLACE + """
+    static final String FROM_STDIN = ShellProcessId.IDENTIFY_SCRIPT + PLACE + """
         receive() { echo "$word ready $self"; pour; }
         place receive
         """;

@@ -124,9 +124,9 @@ final class FileUpload {
     }
 
     /**
-     * Runs a {@link FileInstallScript} script, with {@code more} appended to the common parameters.
+     * Runs a {@link FileInstallScript} script, with {@code additional} appended to the common parameters.
      */
-    private ScriptOutput runScript(String script, Value... more) throws Failure, InterruptedException {
+    private ScriptOutput runScript(String script, Value... additional) throws Failure, InterruptedException {
         List<Value> parameters = new ArrayList<>(List.of(
                 new Value.Text(MARKER),
                 new Value.Text(upload.target()),
@@ -134,7 +134,7 @@ final class FileUpload {
                 new Value.Int(upload.content().size()),
                 new Value.Text(mode),
                 new Value.Text(upload.owner().orElse(""))));
-        Collections.addAll(parameters, more);
+        Collections.addAll(parameters, additional);
         return hostConnection.run(
                 runAs, Script.of(script, SYNC_TIMEOUT, parameters.toArray(Value[]::new)), RemoteShell.MAX_OUTPUT_BYTES);
     }

@@ -36,17 +36,17 @@ final class HostLock {
      * The script that holds the lock. $1 identifies the local Rappel process, $2 is the lock's nonce, $3 describes
      * the holder and $4 is the acquisition time.
      */
-    private static final String HOLD = """
+    private static final String HOLD_SCRIPT = """
         echo "$2 taken"
         while read -r line; do :; done
         """;
 
     /**
-     * The script that acquires the lock. $1 is the lock's nonce, $2 describes the requester, $3 is {@link #HOLD}, $4
+     * The script that acquires the lock. $1 is the lock's nonce, $2 describes the requester, $3 is {@link #HOLD_SCRIPT}, $4
      * is this run's token, $5 identifies the local Rappel process and $6 is {@link OrphanedScript#FIND}. No argument
      * may look like the name of a lock-holding process, or this script could be mistaken for the lock holder.
      */
-    private static final String TAKE = """
+    private static final String ACQUIRE_SCRIPT = """
         for p in /run/systemd/system /run /; do [ ! -r "$p" ] || break; done
         exec 9<"$p" || { echo "$1 failed cannot open $p"; exit; }
         n=0
@@ -160,10 +160,10 @@ final class HostLock {
         String who = holder.replaceAll("\\p{Cntrl}+", " ").strip();
         String line = "exec /bin/sh -c %s rappel-asks %s %s %s %s %s %s\n"
                 .formatted(
-                        ShellQuoting.quoted(TAKE),
+                        ShellQuoting.quoted(ACQUIRE_SCRIPT),
                         word,
                         ShellQuoting.quoted(who.substring(0, Math.min(200, who.length()))),
-                        ShellQuoting.quoted(HOLD),
+                        ShellQuoting.quoted(HOLD_SCRIPT),
                         token,
                         ShellQuoting.quoted(RappelProcessId.current().toString()),
                         ShellQuoting.quoted(OrphanedScript.FIND));
@@ -181,7 +181,7 @@ final class HostLock {
                     .why(after(FAILED, response).findFirst().orElse("the host did not respond"))
                     .help("flock (from util-linux) must be available to " + connection.user());
         }
-        return Optional.of(LockHolder.of(after(WHO, response).toList())
+        return Optional.of(LockHolder.of(after(HOLDER_PREFIX, response).toList())
                 .orElseThrow(() -> Failure.of(
                                 Failure.Kind.LOCKED,
                                 "another run is in progress on "
@@ -193,7 +193,7 @@ final class HostLock {
     private static final String TAKEN = "taken";
     private static final String LOCKED = "locked";
     private static final String FAILED = "failed ";
-    private static final String WHO = "who ";
+    private static final String HOLDER_PREFIX = "who ";
 
     private static Stream<String> after(String start, List<String> response) {
         return response.stream().filter(l -> l.startsWith(start)).map(l -> l.substring(start.length()));

@@ -19,7 +19,7 @@ final class ObservationCache {
 
     /** Runs the query on the host. */
     interface Query {
-        ScriptResult ask() throws Failure, InterruptedException;
+        ScriptResult run() throws Failure, InterruptedException;
     }
 
     private final Map<Question, Answer> results = new HashMap<>();
@@ -43,7 +43,7 @@ final class ObservationCache {
             before = generation;
         }
         long begun = System.nanoTime();
-        ScriptResult reply = query.ask();
+        ScriptResult reply = query.run();
         synchronized (this) {
             if (before == generation && reply.ok()) {
                 results.put(question, new Answer(reply, begun));

@@ -54,7 +54,7 @@ final class JinjaHints {
             return call(call.group(1), span);
         }
         Optional<String> ansible = content.contains("[")
-                ? AnsibleVariableHints.instead(
+                ? AnsibleVariableHints.hintFor(
                         content.substring(0, content.indexOf('[')).strip())
                 : Optional.empty();
         if (ansible.isPresent()) {

@@ -167,7 +167,7 @@ final class TemplateCheck {
                                 : "undefined variable `" + name.path() + "`",
                         name)
                 .label("not declared");
-        Optional<String> instead = AnsibleVariableHints.instead(words.getFirst());
+        Optional<String> instead = AnsibleVariableHints.hintFor(words.getFirst());
         if (instead.isPresent()) {
             problems.add(error.help(instead.get()));
             return;

@@ -105,12 +105,12 @@ public final class DiagnosticPrinter {
     private List<String> note(String kind, String text, int gutter) {
         List<String> lines = new ArrayList<>();
         String head = " ".repeat(gutter) + " " + terminal.paint(TerminalCapabilities.TextStyle.FRAME, "=") + " ";
-        String more = " ".repeat(gutter + 3 + kind.length() + 2);
+        String continuation = " ".repeat(gutter + 3 + kind.length() + 2);
         for (String line : terminal.safe(text).split("\n", -1)) {
             lines.add(
                     lines.isEmpty()
                             ? head + terminal.paint(TerminalCapabilities.TextStyle.BOLD, kind) + ": " + line
-                            : more + line);
+                            : continuation + line);
         }
         return lines;
     }

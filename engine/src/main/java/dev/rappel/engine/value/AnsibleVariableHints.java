@@ -57,7 +57,7 @@ public final class AnsibleVariableHints {
     private AnsibleVariableHints() {}
 
     /** Returns the hint for a known Ansible variable or fact. */
-    public static Optional<String> instead(String name) {
+    public static Optional<String> hintFor(String name) {
         return Optional.ofNullable(NAMES.get(name)).or(() -> sameFact(name));
     }
 

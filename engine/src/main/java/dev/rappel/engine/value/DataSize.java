@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param written the original text
  */
 public record DataSize(long bytes, String written) implements Value.Scalar, Comparable<DataSize> {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?) ?([A-Za-z]{1,3})");
+    private static final Pattern PATTERN = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?) ?([A-Za-z]{1,3})");
     private static final Map<String, Long> UNITS = Map.ofEntries(
             Map.entry("B", 1L),
             Map.entry("kB", 1_000L),
@@ -36,7 +36,7 @@ public record DataSize(long bytes, String written) implements Value.Scalar, Comp
 
     /** Parses a size; empty if it is malformed, a fractional number of bytes, or above 2^63 - 1. */
     public static Optional<DataSize> parse(String written) {
-        Matcher form = FORM.matcher(written.strip());
+        Matcher form = PATTERN.matcher(written.strip());
         if (!form.matches()) {
             return Optional.empty();
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@code 2d}. A bare number is rejected because its unit is ambiguous.
  */
 public final class DurationText {
-    private static final Pattern FORM = Pattern.compile("(?:[0-9]{1,12}(?:\\.[0-9]{1,9})?(?:ms|us|ns|[smhd]) ?)+");
+    private static final Pattern PATTERN = Pattern.compile("(?:[0-9]{1,12}(?:\\.[0-9]{1,9})?(?:ms|us|ns|[smhd]) ?)+");
     private static final Pattern PART = Pattern.compile("([0-9]{1,12})(?:\\.([0-9]{1,9}))?(ms|us|ns|[smhd])");
 
     /**
@@ -23,7 +23,7 @@ public final class DurationText {
 
     /** Parses a duration; empty if it is malformed or exceeds 100 years. */
     public static Optional<Duration> parse(String written) {
-        if (written.length() > 100 || !FORM.matcher(written).matches()) {
+        if (written.length() > 100 || !PATTERN.matcher(written).matches()) {
             return Optional.empty();
         }
         // Sum in a long, because Duration would use arbitrary-precision arithmetic.

@@ -45,9 +45,9 @@ public final class NameScope {
     }
 
     /** Adds several declarations with a single copy of the scope. */
-    public NameScope with(Iterable<Declared> more) {
+    public NameScope with(Iterable<Declared> additional) {
         Map<String, Declared> wider = new LinkedHashMap<>(names);
-        more.forEach(d -> wider.put(d.name(), d));
+        additional.forEach(d -> wider.put(d.name(), d));
         return new NameScope(Collections.unmodifiableMap(wider));
     }
 

@@ -116,9 +116,9 @@ sealed interface ScalarConverter {
         return wrong(type, scalar, List.of());
     }
 
-    private static ScalarConverter wrong(ValueType type, YamlNode.Scalar scalar, List<String> more) {
-        List<String> help = new ArrayList<>(more);
-        if (more.isEmpty()) {
+    private static ScalarConverter wrong(ValueType type, YamlNode.Scalar scalar, List<String> additional) {
+        List<String> help = new ArrayList<>(additional);
+        if (additional.isEmpty()) {
             help.add(howTo(type));
         }
         help.removeIf(String::isEmpty);

@@ -43,7 +43,7 @@ public sealed interface Value {
          * by their digits, because distinct integers can have the same {@link #number}.
          */
         public boolean isLongWhole() {
-            return YamlScalarRules.whole(written)
+            return YamlScalarRules.parseInteger(written)
                     .filter(n -> n.bitLength() >= Long.SIZE)
                     .isPresent();
         }

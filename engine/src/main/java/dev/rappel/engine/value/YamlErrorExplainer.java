@@ -197,7 +197,7 @@ final class YamlErrorExplainer {
                         .label("YAML reads this as a second key on the line")
                         .help("quote the value: " + quoted(value)));
             }
-            return Optional.of(above(error(
+            return Optional.of(withPreviousLineHint(error(
                             YamlErrorCode.INDENTATION,
                             "a key is not allowed here",
                             source.span(indentEnd(problemAt), problemAt))
@@ -314,7 +314,7 @@ final class YamlErrorExplainer {
      * Adds a pointer to the previous line if the key on that line already has a value and therefore cannot have
      * nested keys.
      */
-    private Diagnostic above(Diagnostic wrong) {
+    private Diagnostic withPreviousLineHint(Diagnostic wrong) {
         int[] lines = lines();
         if (lines.length < 2
                 || !KEY_AND_VALUE.matcher(source.lineText(lines[1])).matches()) {

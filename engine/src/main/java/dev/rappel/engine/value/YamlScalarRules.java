@@ -24,7 +24,7 @@ public final class YamlScalarRules {
     private static final Set<String> FALSE = Set.of("no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
     private static final Set<String> NULL = Set.of("", "~", "null", "Null", "NULL");
 
-    private static final Pattern WHOLE =
+    private static final Pattern INTEGER =
             Pattern.compile("[-+]?0b[01_]++|[-+]?0[0-7_]++|[-+]?(?:0|[1-9][0-9_]*+)|[-+]?0x[0-9a-fA-F_]++"
                     + "|[-+]?[1-9][0-9_]*+(?::[0-5]?[0-9])++");
     private static final Pattern DECIMAL = Pattern.compile("[-+]?[0-9][0-9_]*+\\.[0-9_]*+(?:[eE][-+][0-9]++)?"
@@ -55,7 +55,7 @@ public final class YamlScalarRules {
         if (!number || plain.length() > MAX_NUMBER_LENGTH) {
             return new Value.Text(plain);
         }
-        Optional<BigInteger> whole = whole(plain);
+        Optional<BigInteger> whole = parseInteger(plain);
         if (whole.isPresent()) {
             return whole.get().bitLength() < Long.SIZE
                     ? new Value.Int(whole.get().longValueExact(), plain)
@@ -80,8 +80,8 @@ public final class YamlScalarRules {
     }
 
     /** Parses a plain scalar as an arbitrary-precision integer; empty if it is not one. */
-    public static Optional<BigInteger> whole(String plain) {
-        if (plain.length() > MAX_NUMBER_LENGTH || !WHOLE.matcher(plain).matches()) {
+    public static Optional<BigInteger> parseInteger(String plain) {
+        if (plain.length() > MAX_NUMBER_LENGTH || !INTEGER.matcher(plain).matches()) {
             return Optional.empty();
         }
         String text = plain.replace("_", "");

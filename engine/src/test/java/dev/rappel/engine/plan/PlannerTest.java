@@ -86,8 +86,8 @@ final class PlannerTest {
         }
     }
 
-    private static List<PlannedOutcome> outlooks(Plan plan, int task) {
-        return plan.plays().getFirst().tasks().get(task).outlooks().stream()
+    private static List<PlannedOutcome> hostPlans(Plan plan, int task) {
+        return plan.plays().getFirst().tasks().get(task).hostPlans().stream()
                 .flatMap(o -> o.iterations().stream())
                 .toList();
     }
@@ -103,8 +103,8 @@ final class PlannerTest {
     void each_host_is_planned_from_its_own_state() throws Exception {
         notes.put("h2", Map.of("/a", "one"));
         Plan plan = plan(ONE);
-        assertThat(outlooks(plan, 0).get(0)).isInstanceOf(PlannedOutcome.Acts.class);
-        assertThat(outlooks(plan, 0).get(1)).isEqualTo(new PlannedOutcome.Same());
+        assertThat(hostPlans(plan, 0).get(0)).isInstanceOf(PlannedOutcome.Acts.class);
+        assertThat(hostPlans(plan, 0).get(1)).isEqualTo(new PlannedOutcome.Same());
         assertThat(plan.changes()).isTrue();
         assertThat(plan.blocked()).isFalse();
     }
@@ -118,8 +118,8 @@ final class PlannerTest {
                 - note: {path: /a, text: one}
                   run_once: true
             """);
-        assertThat(plan.plays().getFirst().tasks().getFirst().outlooks())
-                .extracting(TaskPlan.HostOutlook::host)
+        assertThat(plan.plays().getFirst().tasks().getFirst().hostPlans())
+                .extracting(TaskPlan.HostPlan::host)
                 .containsExactly("h1", "h2", "h3");
     }
 
@@ -138,8 +138,8 @@ final class PlannerTest {
                 - note: {path: /b, text: two, needs: /a}
                 - note: {path: /c, text: two, needs: /elsewhere}
             """);
-        assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Acts.class);
-        assertThat(outlooks(plan, 2).getFirst())
+        assertThat(hostPlans(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Acts.class);
+        assertThat(hostPlans(plan, 2).getFirst())
                 .isInstanceOfSatisfying(
                         PlannedOutcome.Blocked.class, b -> assertThat(b.why()).isEqualTo("it needs another note"));
         assertThat(plan.blocked()).isTrue();
@@ -181,8 +181,8 @@ final class PlannerTest {
                 - note: {path: /b, text: impossible}
                 - note: {path: /forbidden, text: one}
             """);
-        assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
-        assertThat(outlooks(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
+        assertThat(hostPlans(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
+        assertThat(hostPlans(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
         assertThat(plan.blocked()).isFalse();
     }
 
@@ -196,8 +196,8 @@ final class PlannerTest {
                 - note: {path: /c, text: a program}
                 - note: {path: /b, text: out of reach}
             """);
-        assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
-        assertThat(outlooks(plan, 3).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
+        assertThat(hostPlans(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
+        assertThat(hostPlans(plan, 3).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
     }
 
     @Test
@@ -213,8 +213,8 @@ final class PlannerTest {
                 - note: {path: /c, text: unwanted}
                   when: first.text == 'one'
             """);
-        assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
-        assertThat(outlooks(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
+        assertThat(hostPlans(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
+        assertThat(hostPlans(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
     }
 
     @Test
@@ -229,8 +229,8 @@ final class PlannerTest {
                 - note: {path: /b, text: one}
                   when: first.text == 'one' && size(groups['nope']) > 1
             """);
-        assertThat(outlooks(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
-        assertThat(outlooks(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
+        assertThat(hostPlans(plan, 1).getFirst()).isInstanceOf(PlannedOutcome.Blocked.class);
+        assertThat(hostPlans(plan, 2).getFirst()).isInstanceOf(PlannedOutcome.Later.class);
     }
 
     @Test
@@ -242,7 +242,7 @@ final class PlannerTest {
                   loop: "{{groups.nope}}"
                   when: [item != '/a', inventory_hostname == 'h2']
             """);
-        assertThat(outlooks(plan, 0)).containsExactly(new PlannedOutcome.Skipped("inventory_hostname == 'h2'"));
+        assertThat(hostPlans(plan, 0)).containsExactly(new PlannedOutcome.Skipped("inventory_hostname == 'h2'"));
     }
 
     @Test
@@ -252,7 +252,7 @@ final class PlannerTest {
               tasks:
                 - note: {path: /forbidden, text: one}
             """);
-        assertThat(outlooks(plan, 0).getFirst())
+        assertThat(hostPlans(plan, 0).getFirst())
                 .isEqualTo(new PlannedOutcome.Blocked("cannot look", "permission denied", ""));
     }
 
@@ -265,7 +265,7 @@ final class PlannerTest {
                   become: true
                   become_user: nobody
             """);
-        assertThat(outlooks(plan, 0).getFirst())
+        assertThat(hostPlans(plan, 0).getFirst())
                 .isEqualTo(new PlannedOutcome.Blocked("no rights", "there is no such user", ""));
     }
 
@@ -282,11 +282,11 @@ final class PlannerTest {
                 - note: {path: /x, text: x}
                   when: note.text == 'never'
             """);
-        assertThat(outlooks(plan, 1).getFirst())
+        assertThat(hostPlans(plan, 1).getFirst())
                 .isInstanceOfSatisfying(
                         PlannedOutcome.Acts.class,
                         a -> assertThat(a.acts().getFirst().subject()).isEqualTo("/one"));
-        assertThat(outlooks(plan, 2).getFirst()).isEqualTo(new PlannedOutcome.Skipped("note.text == 'never'"));
+        assertThat(hostPlans(plan, 2).getFirst()).isEqualTo(new PlannedOutcome.Skipped("note.text == 'never'"));
     }
 
     @Test
@@ -298,7 +298,7 @@ final class PlannerTest {
                   loop: [a, b]
                   run_once: true
             """);
-        assertThat(plan.plays().getFirst().tasks().getFirst().outlooks())
+        assertThat(plan.plays().getFirst().tasks().getFirst().hostPlans())
                 .singleElement()
                 .satisfies(o -> assertThat(o.iterations()).hasSize(2))
                 .satisfies(o -> assertThat(o.host()).isEqualTo("h1"));
@@ -311,7 +311,7 @@ final class PlannerTest {
               tasks:
                 - note: {path: /tmp/a, text: one}
             """);
-        assertThat(outlooks(plan, 0).getFirst())
+        assertThat(hostPlans(plan, 0).getFirst())
                 .isInstanceOfSatisfying(
                         PlannedOutcome.Acts.class,
                         a -> assertThat(a.cannotUndo()).contains("nobody keeps notes in /tmp"));
@@ -354,7 +354,7 @@ final class PlannerTest {
         PlayPlan play = now.plays().getFirst();
         PlayPlan turned = new PlayPlan(
                 play.number(), play.title(), play.policy(), play.rolls(), List.of("h1", "h3", "h2"), play.tasks());
-        now = new Plan(now.id(), now.made(), now.asked(), now.files(), List.of(turned));
+        now = new Plan(now.id(), now.made(), now.request(), now.files(), List.of(turned));
         assertThat(PlanDifference.of(before, now, secrets)).hasSize(2);
     }
 

@@ -43,25 +43,25 @@ final class TaskPrefetchTest {
     private List<PlannedOutcome> plan(String tasks) throws Failure, InterruptedException {
         String playbook = "- hosts: h1\n  tasks:\n" + tasks.indent(4);
         return Planned.plays(playbook, Echo.ALL, hosts(), new KnownSecrets()).getFirst().tasks().stream()
-                .flatMap(t -> t.outlooks().stream())
+                .flatMap(t -> t.hostPlans().stream())
                 .flatMap(o -> o.iterations().stream())
                 .toList();
     }
 
     @Test
     void the_observations_of_all_tasks_share_one_round_trip() throws Exception {
-        List<PlannedOutcome> outlooks = plan("""
+        List<PlannedOutcome> hostPlans = plan("""
             - echo: one
             - echo: two
             - echo: three
             """);
-        assertThat(outlooks).hasSize(3).allMatch(PlannedOutcome.Same.class::isInstance);
+        assertThat(hostPlans).hasSize(3).allMatch(PlannedOutcome.Same.class::isInstance);
         assertThat(asked).containsExactly(List.of("one", "two", "three"));
     }
 
     @Test
     void an_observation_that_depends_on_an_earlier_task_is_sent_later() throws Exception {
-        List<PlannedOutcome> outlooks = plan("""
+        List<PlannedOutcome> hostPlans = plan("""
             - echo: one
               register: first
             - echo: "{{first.out}} more"
@@ -69,19 +69,19 @@ final class TaskPrefetchTest {
               when: first.out == 'something else'
             - echo: four
             """);
-        assertThat(outlooks.get(2)).isInstanceOf(PlannedOutcome.Skipped.class);
+        assertThat(hostPlans.get(2)).isInstanceOf(PlannedOutcome.Skipped.class);
         assertThat(asked).containsExactly(List.of("one", "four"), List.of("one more"));
     }
 
     @Test
     void a_failed_observation_affects_only_its_own_task() throws Exception {
         hangs = Optional.of("two");
-        List<PlannedOutcome> outlooks = plan("""
+        List<PlannedOutcome> hostPlans = plan("""
             - echo: one
             - echo: two
             - echo: three
             """);
-        assertThat(outlooks)
+        assertThat(hostPlans)
                 .containsExactly(
                         new PlannedOutcome.Same(),
                         new PlannedOutcome.Blocked("two hangs", "", ""),

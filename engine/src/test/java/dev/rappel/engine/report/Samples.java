@@ -149,9 +149,9 @@ public final class Samples {
                 "copy",
                 "roll.yml:7:5",
                 List.of(
-                        new TaskPlan.HostOutlook("h1", List.of(h1)),
-                        new TaskPlan.HostOutlook("h2", List.of(h2)),
-                        new TaskPlan.HostOutlook("h3", List.of(h3))));
+                        new TaskPlan.HostPlan("h1", List.of(h1)),
+                        new TaskPlan.HostPlan("h2", List.of(h2)),
+                        new TaskPlan.HostPlan("h3", List.of(h3))));
     }
 
     /** One of each kind of event, in an order in which they could happen. */

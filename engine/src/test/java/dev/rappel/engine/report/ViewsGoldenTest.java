@@ -108,7 +108,7 @@ final class ViewsGoldenTest {
 
         Golden.check(
                 "report/unreachable.txt",
-                String.join("\n", new FailureText(Samples.plain()).together(failures)) + "\n");
+                String.join("\n", new FailureText(Samples.plain()).renderGrouped(failures)) + "\n");
     }
 
     @Test

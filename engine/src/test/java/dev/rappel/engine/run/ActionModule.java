@@ -91,7 +91,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
             default -> List.of();
         };
         return needed
-                ? new Change.Some<>(List.of(act.declaring(effects)), false, Set.of("output"))
+                ? new Change.Some<>(List.of(act.withAddedEffects(effects)), false, Set.of("output"))
                 : new Change.None<>();
     }
 

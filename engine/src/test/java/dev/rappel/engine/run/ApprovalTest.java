@@ -374,7 +374,7 @@ final class ApprovalTest {
     void an_unchanged_playbook_may_be_in_another_installation() throws Exception {
         Plan plan = plan(roll(CONFIG));
         BiFunction<String, String, Plan> at = (path, hash) ->
-                new Plan(plan.id(), plan.made(), plan.asked(), List.of(new Plan.FileHash(path, hash)), plan.plays());
+                new Plan(plan.id(), plan.made(), plan.request(), List.of(new Plan.FileHash(path, hash)), plan.plays());
         assertThat(PlanDifference.of(at.apply("/v1/p.yml", "aa"), at.apply("/v2/p.yml", "aa"), trial.secrets))
                 .isEmpty();
         assertThat(PlanDifference.of(at.apply("/v1/p.yml", "aa"), at.apply("/v2/p.yml", "bb"), trial.secrets))

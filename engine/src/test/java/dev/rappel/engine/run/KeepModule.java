@@ -98,9 +98,9 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         Disruption.Target unit = new Disruption.Unit(verbAndUnit.length == 2 ? verbAndUnit[1] : "db");
         act = switch (verbAndUnit[0]) {
             case "restarts", "fails_restart" ->
-                act.declaring(List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
-            case "stops" -> act.declaring(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
-            case "starts" -> act.declaring(List.of(new ServiceStart(unit)));
+                act.withAddedEffects(List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
+            case "stops" -> act.withAddedEffects(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
+            case "starts" -> act.withAddedEffects(List.of(new ServiceStart(unit)));
             default -> act;
         };
         boolean leads = state.leads() || call.args().key().equals("leader");

@@ -157,8 +157,8 @@ final class RecordedRunTest {
                   keep: {key: b, value: two}
                   when: conf.changed
             """);
-        assertThat(killedAfter("task_ended", 3).missed().tasks()).containsExactly("h2  \"Reload\"");
-        assertThat(killedAfter("task_ended", 2).missed().tasks()).isEmpty();
+        assertThat(killedAfter("task_ended", 3).missedFollowUps().tasks()).containsExactly("h2  \"Reload\"");
+        assertThat(killedAfter("task_ended", 2).missedFollowUps().tasks()).isEmpty();
     }
 
     @Test
@@ -177,8 +177,8 @@ final class RecordedRunTest {
                   loop: "{{none}}"
                   when: conf.changed
             """);
-        assertThat(killedAfter("task_ended", 2).missed().tasks()).containsExactly("h1  \"Reload\"");
-        assertThat(killedAfter("task_ended", 3).missed().tasks()).isEmpty();
+        assertThat(killedAfter("task_ended", 2).missedFollowUps().tasks()).containsExactly("h1  \"Reload\"");
+        assertThat(killedAfter("task_ended", 3).missedFollowUps().tasks()).isEmpty();
     }
 
     @Test

@@ -45,7 +45,7 @@ final class ResumeTest {
 
     private void resume(String playbook) throws Exception {
         RecordedRun past = RecordedRun.read(trial.journal).orElseThrow();
-        trial.earlier = past.missed().changes();
+        trial.earlier = past.missedFollowUps().changes();
         trial.resumed = past.resumeState();
         Files.delete(trial.journal);
         Event.RunEnded _ = trial.run(playbook);

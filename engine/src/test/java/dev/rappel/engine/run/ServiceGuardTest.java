@@ -136,7 +136,7 @@ final class ServiceGuardTest {
     void stopping_every_member_is_blocked_in_the_plan() throws Exception {
         assertThat(trial.kindOf(play("  serial: 1\n", STOP))).isEqualTo(Failure.Kind.REFUSED);
 
-        assertThat(trial.plans.getFirst().outlooks().filter(PlannedOutcome.Blocked.class::isInstance))
+        assertThat(trial.plans.getFirst().outcomes().filter(PlannedOutcome.Blocked.class::isInstance))
                 .hasSize(2);
         assertThat(trial.hosts.done()).isEmpty();
     }
@@ -271,7 +271,7 @@ final class ServiceGuardTest {
     private List<PlannedOutcome.Blocked> blocked() {
         return trial.plans
                 .getFirst()
-                .outlooks()
+                .outcomes()
                 .filter(PlannedOutcome.Blocked.class::isInstance)
                 .map(PlannedOutcome.Blocked.class::cast)
                 .toList();

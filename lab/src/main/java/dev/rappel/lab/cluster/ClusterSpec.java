@@ -129,9 +129,9 @@ public record ClusterSpec(
             throw Failure.of(Failure.Kind.USAGE, "the option " + name + " cannot be overridden")
                     .why("this option is managed by the lab");
         }
-        Map<String, String> more = new LinkedHashMap<>(flags);
-        more.put(name, value);
-        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, more, environment);
+        Map<String, String> extended = new LinkedHashMap<>(flags);
+        extended.put(name, value);
+        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, extended, environment);
     }
 
     /**
@@ -142,9 +142,9 @@ public record ClusterSpec(
     public ClusterSpec variable(String name, String value) throws Failure {
         check(VARIABLE, name, "name of a variable");
         check(VALUE, value, "value of the variable " + name);
-        Map<String, String> more = new LinkedHashMap<>(environment);
-        more.put(name, value);
-        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, flags, more);
+        Map<String, String> extended = new LinkedHashMap<>(environment);
+        extended.put(name, value);
+        return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, flags, extended);
     }
 
     /** Returns the number of hosts required. */

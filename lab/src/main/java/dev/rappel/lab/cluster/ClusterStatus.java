@@ -12,7 +12,7 @@ public record ClusterStatus(List<LabMemberStatus> members) {
     /** Returns the leader if exactly one member claims leadership. */
     public Optional<LabMember> leader() {
         List<LabMember> leaders = members.stream()
-                .filter(LabMemberStatus::leads)
+                .filter(LabMemberStatus::isLeader)
                 .map(LabMemberStatus::member)
                 .toList();
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();

@@ -31,7 +31,7 @@ public record LabMemberStatus(LabMember member, String unit, Optional<Answer> an
             long revision,
             long dbSize) {}
 
-    public boolean leads() {
+    public boolean isLeader() {
         return answer.filter(Answer::leader).isPresent();
     }
 }

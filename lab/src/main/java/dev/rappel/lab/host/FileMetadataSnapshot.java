@@ -34,7 +34,7 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
          * Whether the entries are equivalent. Directories are compared by mode and owner only,
          * since their contents have their own entries.
          */
-        boolean like(Entry other) {
+        boolean isEquivalentTo(Entry other) {
             boolean samePermissions = type.equals(other.type) && mode.equals(other.mode) && owner.equals(other.owner);
             return samePermissions
                     && (type.equals("d")
@@ -44,7 +44,7 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
         }
 
         boolean untouchedSince(Entry earlier) {
-            return like(earlier) && (type.equals("d") || changed.equals(earlier.changed));
+            return isEquivalentTo(earlier) && (type.equals("d") || changed.equals(earlier.changed));
         }
     }
 
@@ -108,8 +108,8 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
     }
 
     /** Returns the files that differ from an earlier snapshot, ignoring ctime. */
-    Difference unlike(FileMetadataSnapshot earlier) {
-        return compare(earlier, path -> get(path).like(earlier.get(path)));
+    Difference differencesFrom(FileMetadataSnapshot earlier) {
+        return compare(earlier, path -> get(path).isEquivalentTo(earlier.get(path)));
     }
 
     private Entry get(String path) {

@@ -98,7 +98,7 @@ final class HostCleanState {
             return finish.lastLines(3);
         }
         HostStateSnapshot now = HostStateSnapshot.parse(finish.out());
-        List<String> remaining = now.unlike(clean);
+        List<String> remaining = now.differencesFrom(clean);
         if (remaining.isEmpty()) {
             // Restored files have new ctimes, which become the new baseline.
             host.directory().write(stateFile, finish.out());

@@ -108,7 +108,7 @@ public final class HostFaults {
      * Returns why the host does not support the fault, or empty if it does. Tests use this as their
      * skip reason.
      */
-    public static Optional<String> impossible(LabHost host, HostFault fault) throws Failure, InterruptedException {
+    public static Optional<String> unsupportedReason(LabHost host, HostFault fault) throws Failure, InterruptedException {
         return switch (fault) {
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() -> Optional.empty();
             default -> {
@@ -119,7 +119,7 @@ public final class HostFaults {
     }
 
     private static void requireSupported(LabHost host, HostFault fault) throws Failure, InterruptedException {
-        Optional<String> reason = impossible(host, fault);
+        Optional<String> reason = unsupportedReason(host, fault);
         if (reason.isPresent()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,

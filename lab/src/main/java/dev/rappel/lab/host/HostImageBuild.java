@@ -54,7 +54,7 @@ final class HostImageBuild {
     }
 
     /** Returns a copy with a different free-space requirement. */
-    HostImageBuild needing(long bytes) {
+    HostImageBuild withRequiredBytes(long bytes) {
         return new HostImageBuild(docker, cache, progress, bytes);
     }
 

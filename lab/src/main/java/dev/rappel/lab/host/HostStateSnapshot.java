@@ -61,7 +61,7 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
     }
 
     /** Returns the differences from the clean state; empty if there are none. */
-    List<String> unlike(HostStateSnapshot clean) {
+    List<String> differencesFrom(HostStateSnapshot clean) {
         List<String> all = new ArrayList<>();
         for (String section : SECTIONS) {
             List<String> before = clean.section(section).lines().toList();
@@ -69,7 +69,7 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
             after.stream().filter(l -> !before.contains(l)).forEach(l -> all.add(section + ": + " + l));
             before.stream().filter(l -> !after.contains(l)).forEach(l -> all.add(section + ": - " + l));
         }
-        FileMetadataSnapshot.Difference difference = files.unlike(clean.files);
+        FileMetadataSnapshot.Difference difference = files.differencesFrom(clean.files);
         if (!difference.none()) {
             all.add("files: " + difference);
         }

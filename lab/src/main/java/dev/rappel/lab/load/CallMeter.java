@@ -99,8 +99,8 @@ final class CallMeter {
                 ok,
                 counts,
                 new CallFigures.Gap(clock.at(openIsLongest ? sinceNanos : gapFromNanos), longestGap(nowNanos)),
-                latencies.within(0.50),
-                latencies.within(0.99),
+                latencies.quantile(0.50),
+                latencies.quantile(0.99),
                 latencies.longest(),
                 ok / seconds);
     }

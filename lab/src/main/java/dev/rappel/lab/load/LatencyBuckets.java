@@ -23,7 +23,7 @@ final class LatencyBuckets {
     }
 
     /** Returns the latency at the given quantile; zero if nothing was recorded. */
-    Duration within(double quantile) {
+    Duration quantile(double quantile) {
         long wanted = Math.max(1, (long) Math.ceil(total * quantile));
         long seen = 0;
         for (int i = 0; i < counts.length; i++) {

@@ -23,8 +23,8 @@ public record LostWrite(
     }
 
     LostWrite alsoThrough(URI member) {
-        List<URI> more = new ArrayList<>(members);
-        more.add(member);
-        return new LostWrite(key, expected, found, more, acknowledged, revision);
+        List<URI> extended = new ArrayList<>(members);
+        extended.add(member);
+        return new LostWrite(key, expected, found, extended, acknowledged, revision);
     }
 }

@@ -99,9 +99,9 @@ public final class LocalCommand {
 
     /** Adds a variable to the inherited environment. */
     public LocalCommand with(String name, String value) {
-        Map<String, String> more = new LinkedHashMap<>(environment);
-        more.put(name, value);
-        return new LocalCommand(words, more, directory, deadline, input, onLine);
+        Map<String, String> extended = new LinkedHashMap<>(environment);
+        extended.put(name, value);
+        return new LocalCommand(words, extended, directory, deadline, input, onLine);
     }
 
     public LocalCommand in(Path workingDirectory) {

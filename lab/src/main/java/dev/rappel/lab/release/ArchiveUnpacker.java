@@ -30,7 +30,7 @@ record ArchiveUnpacker(Limits limits) {
      * to about 70 MB in a few dozen files.
      */
     record Limits(long fileBytes, long allBytes, int entries) {
-        static Limits usual() {
+        static Limits defaults() {
             return new Limits(256L << 20, 1L << 30, 5_000);
         }
     }

@@ -41,9 +41,9 @@ record ChecksumFile(Map<String, String> byName) {
     }
 
     ChecksumFile with(String fileName, String sha256) {
-        Map<String, String> more = new TreeMap<>(byName);
-        more.put(fileName, sha256);
-        return new ChecksumFile(more);
+        Map<String, String> extended = new TreeMap<>(byName);
+        extended.put(fileName, sha256);
+        return new ChecksumFile(extended);
     }
 
     /** Replaces the file atomically. */

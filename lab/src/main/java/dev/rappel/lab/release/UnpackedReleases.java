@@ -35,7 +35,7 @@ record UnpackedReleases(Path root) {
         Path fresh = work.resolve("unpacked");
         try {
             Files.createDirectories(fresh);
-            new ArchiveUnpacker(ArchiveUnpacker.Limits.usual()).unpack(archive, id, fresh);
+            new ArchiveUnpacker(ArchiveUnpacker.Limits.defaults()).unpack(archive, id, fresh);
             content(fresh).write(fresh.resolve(CONTENT));
             Files.createDirectories(root);
             Path directory = root.resolve(sha256);

@@ -207,7 +207,7 @@ final class HostFaultsIT {
         assertThat(one.reset()).isEqualTo(new LabHost.Reset(false, List.of()));
 
         assertThat(HostFaults.active(one)).isEmpty();
-        assertThat(HostStateSnapshot.of(one).unlike(clean)).isEmpty();
+        assertThat(HostStateSnapshot.of(one).differencesFrom(clean)).isEmpty();
     }
 
     private static void inject(HostFault fault) throws Exception {
@@ -216,7 +216,7 @@ final class HostFaultsIT {
     }
 
     private static void possible(HostFault fault) throws Exception {
-        Optional<String> reason = HostFaults.impossible(one, fault);
+        Optional<String> reason = HostFaults.unsupportedReason(one, fault);
         assumeTrue(reason.isEmpty(), () -> reason.orElseThrow());
     }
 

@@ -72,7 +72,7 @@ final class HostImageIT {
             });
             // It says there is room enough, and then there is not.
             assumeTrue(!HostImage.exists(docker, "debian:bookworm-slim"), "the base need not be made here");
-            assertThatThrownBy(() -> build.needing(0).make("rappel-host-it:never"))
+            assertThatThrownBy(() -> build.withRequiredBytes(0).make("rappel-host-it:never"))
                     .isInstanceOfSatisfying(
                             Failure.class, f -> assertThat(f.why()).isEqualTo("the disk is full"));
 

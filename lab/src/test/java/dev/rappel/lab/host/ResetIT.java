@@ -46,7 +46,7 @@ final class ResetIT {
         assertThat(timed()).isEqualTo(IN_PLACE);
         assertThat(timed()).isEqualTo(IN_PLACE);
 
-        assertThat(HostStateSnapshot.of(host).unlike(before)).isEmpty();
+        assertThat(HostStateSnapshot.of(host).differencesFrom(before)).isEmpty();
     }
 
     @ParameterizedTest
@@ -99,13 +99,13 @@ final class ResetIT {
         String boot = boot();
 
         host.script(dirt).within(Duration.ofSeconds(20)).run();
-        assertThat(HostStateSnapshot.of(host).unlike(before))
+        assertThat(HostStateSnapshot.of(host).differencesFrom(before))
                 .as("the dirt is dirt")
                 .isNotEmpty();
 
         assertThat(timed()).isEqualTo(IN_PLACE);
 
-        assertThat(HostStateSnapshot.of(host).unlike(before)).isEmpty();
+        assertThat(HostStateSnapshot.of(host).differencesFrom(before)).isEmpty();
         assertThat(host.exec("systemctl is-system-running").out()).isEqualTo("running\n");
         assertThat(boot()).isEqualTo(boot);
         assertThat(host.ssh("sudo -n id -u").expect().out()).isEqualTo("0\n");
@@ -122,7 +122,7 @@ final class ResetIT {
         assertThat(timed()).isEqualTo(IN_PLACE);
 
         assertThat(host.exec("pgrep -x sleep").out()).isEmpty();
-        assertThat(HostStateSnapshot.of(host).unlike(before)).isEmpty();
+        assertThat(HostStateSnapshot.of(host).differencesFrom(before)).isEmpty();
     }
 
     @Test

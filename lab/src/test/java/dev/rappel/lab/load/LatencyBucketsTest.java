@@ -21,19 +21,19 @@ final class LatencyBucketsTest {
         Arrays.sort(nanos);
         for (double share : new double[] {0.01, 0.5, 0.9, 0.99, 0.999}) {
             long right = nanos[(int) Math.ceil(nanos.length * share) - 1];
-            assertThat((double) latencies.within(share).toNanos())
+            assertThat((double) latencies.quantile(share).toNanos())
                     .as("seed %d, share %s", seed, share)
                     .isBetween(right * 0.999, right * 1.02);
         }
-        assertThat(latencies.within(1.0)).isEqualTo(Duration.ofNanos(nanos[nanos.length - 1]));
+        assertThat(latencies.quantile(1.0)).isEqualTo(Duration.ofNanos(nanos[nanos.length - 1]));
         assertThat(latencies.longest()).isEqualTo(Duration.ofNanos(nanos[nanos.length - 1]));
     }
 
     @Test
     void none_is_zero_and_a_day_still_fits() {
         LatencyBuckets latencies = new LatencyBuckets();
-        assertThat(latencies.within(0.99)).isZero();
+        assertThat(latencies.quantile(0.99)).isZero();
         latencies.add(Duration.ofDays(1).toNanos());
-        assertThat(latencies.within(0.99)).isEqualTo(Duration.ofDays(1));
+        assertThat(latencies.quantile(0.99)).isEqualTo(Duration.ofDays(1));
     }
 }

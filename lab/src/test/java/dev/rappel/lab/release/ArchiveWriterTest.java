@@ -34,7 +34,7 @@ final class ArchiveWriterTest {
         Path archive = temp.resolve(ID.archiveName());
         ArchiveWriter.write(ID, Map.of("etcd", etcd, "etcdctl", etcd, "etcdutl", etcd), "text", archive);
 
-        new ArchiveUnpacker(ArchiveUnpacker.Limits.usual()).unpack(archive, ID, temp);
+        new ArchiveUnpacker(ArchiveUnpacker.Limits.defaults()).unpack(archive, ID, temp);
 
         assertThat(temp.resolve(ID.topDirectory()).resolve("etcd"))
                 .isExecutable()

@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 
 /** Creates scripts with string parameters and a one-minute timeout, which suits most modules. */
 public final class ScriptFactory {
-    private static final Duration SHORT = Duration.ofMinutes(1);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
     private ScriptFactory() {}
 
     /** Creates a read-only script. */
     public static Script reading(String text, String... parameters) {
-        return script(text, parameters).having(Script.Impact.NONE);
+        return script(text, parameters).withImpact(Script.Impact.NONE);
     }
 
     /** Creates a step that modifies the host. */
@@ -32,7 +32,7 @@ public final class ScriptFactory {
     }
 
     private static Script script(String text, String... parameters) {
-        return Script.of(text, SHORT, values(Stream.of(parameters)));
+        return Script.of(text, DEFAULT_TIMEOUT, values(Stream.of(parameters)));
     }
 
     /** Converts strings to script parameters. */

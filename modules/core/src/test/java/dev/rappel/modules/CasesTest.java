@@ -260,7 +260,7 @@ class CasesTest {
                 String kind = text(fields, "kind").orElseThrow().toUpperCase(Locale.ROOT);
                 Act act = Act.quiet(Act.Kind.valueOf(kind), subject, "of an earlier task");
                 acts.add(text(fields, "leads_to")
-                        .map(target -> act.having(List.of(new PlannedLink(subject, target))))
+                        .map(target -> act.withEffects(List.of(new PlannedLink(subject, target))))
                         .orElse(act));
             }
         }

@@ -241,11 +241,11 @@ public final class AnsibleArguments {
     public static YamlNode.Mapping with(YamlNode.Mapping own, List<YamlNode.Entry> siblings) {
         List<YamlNode.Entry> all = new ArrayList<>(own.entries());
         for (YamlNode.Entry entry : siblings) {
-            List<YamlNode.Entry> more =
+            List<YamlNode.Entry> additional =
                     entry.key().text().equals("args") && entry.value() instanceof YamlNode.Mapping args
                             ? args.entries()
                             : List.of(entry);
-            more.stream().filter(e -> own.entry(e.key().text()).isEmpty()).forEach(all::add);
+            additional.stream().filter(e -> own.entry(e.key().text()).isEmpty()).forEach(all::add);
         }
         return new YamlNode.Mapping(all, own.span());
     }

@@ -35,7 +35,7 @@ public final class KeyValueArgumentCheck {
         List<MatchResult> found = KEYS.matcher(open)
                 .results()
                 .filter(m -> module.argument(m.group(1)).isPresent()
-                        || instead(module, m.group(1)).isPresent())
+                        || hintFor(module, m.group(1)).isPresent())
                 .toList();
         if (found.isEmpty()) {
             return Optional.empty();
@@ -46,7 +46,7 @@ public final class KeyValueArgumentCheck {
                 .map(m -> m.group(1))
                 .filter(key -> module.argument(key).isPresent())
                 .forEach(keys::add);
-        Optional<String> instead = instead(module, first.group(1));
+        Optional<String> instead = hintFor(module, first.group(1));
         return Optional.of(Diagnostic.error(
                         ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
                         "`" + first.group(1) + "` would be passed to the command, not to `" + name + "`",
@@ -60,7 +60,7 @@ public final class KeyValueArgumentCheck {
                 .help("if it belongs to the command itself, put it in quotes"));
     }
 
-    private static Optional<String> instead(ModuleSpec<?> module, String key) {
+    private static Optional<String> hintFor(ModuleSpec<?> module, String key) {
         return AnsibleKeywordHints.insteadOfArgument(module.name(), key);
     }
 }

@@ -123,7 +123,7 @@ public final class RunOnceCheck {
                     .note("the condition is true on " + DiagnosticPhrases.list(others))
                     .help("remove `run_once`: `when` already selects the host"));
         } else if (answers.get(first) == Answer.LATER) {
-            differing(task)
+            hostSpecificVariable(task)
                     .ifPresent(name -> problems.add(warning.note("`"
                                     + name
                                     + "` is registered per host and may differ; only the value on `"
@@ -145,7 +145,7 @@ public final class RunOnceCheck {
     /**
      * Returns a variable in the task's condition that is registered per host and can therefore differ between hosts.
      */
-    private Optional<String> differing(Task task) {
+    private Optional<String> hostSpecificVariable(Task task) {
         List<String> used = new ArrayList<>();
         task.when().forEach(condition -> used.addAll(condition.names()));
         return used.stream().filter(setByTasks::isRegisteredByEachHost).findFirst();

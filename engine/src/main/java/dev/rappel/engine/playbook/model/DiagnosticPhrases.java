@@ -51,9 +51,9 @@ public final class DiagnosticPhrases {
     public static String list(Collection<String> names) {
         List<String> shown =
                 names.stream().limit(MAX_NAMES).map(n -> "`" + n + "`").toList();
-        int more = names.size() - shown.size();
-        if (more > 0) {
-            return String.join(", ", shown) + " and " + more + " more";
+        int omitted = names.size() - shown.size();
+        if (omitted > 0) {
+            return String.join(", ", shown) + " and " + omitted + " more";
         }
         return shown.size() < 2
                 ? String.join("", shown)

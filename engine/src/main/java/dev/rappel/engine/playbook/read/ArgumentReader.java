@@ -82,7 +82,7 @@ final class ArgumentReader {
                 inputs.any(entry.value()).ifPresent(i -> read.put(name, i));
             } else {
                 unknown(entry.key());
-                meant(entry.key()).ifPresent(a -> mistyped.add(a.name()));
+                closestArgument(entry.key()).ifPresent(a -> mistyped.add(a.name()));
                 mistyped(entry).ifPresent(i -> read.put(name, i));
             }
         }
@@ -118,7 +118,7 @@ final class ArgumentReader {
     }
 
     /** Returns the closest match for an unknown argument name. */
-    private Optional<DeclaredArgument> meant(YamlNode.Scalar name) {
+    private Optional<DeclaredArgument> closestArgument(YamlNode.Scalar name) {
         return AnsibleKeywordHints.sameArgument(module.name(), name.text())
                 .or(() -> DidYouMean.closest(name.text(), names()))
                 .flatMap(module::argument);
@@ -128,7 +128,7 @@ final class ArgumentReader {
      * Reads an unknown argument as any type, so that the variables it references are still checked.
      */
     private Optional<TemplatedValue> mistyped(YamlNode.Entry entry) {
-        return meant(entry.key())
+        return closestArgument(entry.key())
                 .filter(a -> a.meaning() == ArgumentTextKind.CONDITION)
                 .map(a -> argument(a, entry))
                 .orElseGet(() -> inputs.any(entry.value()));

@@ -94,12 +94,12 @@ public record JumpHost(String host, Optional<String> user, OptionalInt port, Lis
         boolean forwards = false;
         for (int i = 1; i < words.size(); i++) {
             String word = words.get(i);
-            boolean more = i + 1 < words.size();
-            if (word.equals("-W") && more) {
+            boolean hasMore = i + 1 < words.size();
+            if (word.equals("-W") && hasMore) {
                 forwards = isTarget(words.get(++i));
             } else if (word.startsWith("-W")) {
                 forwards = isTarget(word.substring(2));
-            } else if (List.of("-F", "-i", "-p", "-l", "-o", "-J").contains(word) && more) {
+            } else if (List.of("-F", "-i", "-p", "-l", "-o", "-J").contains(word) && hasMore) {
                 arguments.add(word);
                 arguments.add(local.withHome(words.get(++i)));
             } else if (word.length() > 2 && word.matches("-[FiploJ].*")) {

@@ -30,14 +30,14 @@ public record KnownHostsCommand(String text, SshConfigTokens tokens) {
      */
     public KnownHosts ask(KnownHosts.HostName host, Optional<PublicKeyBlob> presented)
             throws Failure, InterruptedException {
-        Map<Character, String> more = Map.of(
+        Map<Character, String> additional = Map.of(
                 'H', host.withPort(),
                 'I', presented.isPresent() ? "HOSTNAME" : "ORDER",
                 'K', presented.map(PublicKeyBlob::base64).orElse("NONE"),
                 'f', presented.map(PublicKeyBlob::fingerprint).orElse("NONE"),
                 't', presented.flatMap(PublicKeyBlob::type).orElse("NONE"));
         List<String> arguments = SshConfigWords.of(text).stream()
-                .map(word -> tokens.expand(word, more))
+                .map(word -> tokens.expand(word, additional))
                 .toList();
         Process process = null;
         try {

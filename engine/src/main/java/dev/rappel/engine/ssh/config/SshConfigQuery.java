@@ -105,8 +105,8 @@ public final class SshConfigQuery {
         if (Files.exists(local.home().resolve(".ssh/config"))) {
             return true;
         }
-        Path more = systemDirectory.resolve("ssh_config.d");
-        try (Stream<Path> files = Files.isDirectory(more) ? Files.list(more) : Stream.empty()) {
+        Path includeDirectory = systemDirectory.resolve("ssh_config.d");
+        try (Stream<Path> files = Files.isDirectory(includeDirectory) ? Files.list(includeDirectory) : Stream.empty()) {
             if (files.anyMatch(f -> f.toString().endsWith(".conf"))) {
                 return true;
             }

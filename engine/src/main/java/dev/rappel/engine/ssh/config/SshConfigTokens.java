@@ -33,10 +33,10 @@ record SshConfigTokens(
     }
 
     /**
-     * @param more values of additional tokens
+     * @param additional values of additional tokens
      */
-    String expand(String text, Map<Character, String> more) {
-        String filled = replace(local.withHome(text), more);
+    String expand(String text, Map<Character, String> additional) {
+        String filled = replace(local.withHome(text), additional);
         Matcher variable = VARIABLE.matcher(filled);
         return variable.replaceAll(
                 found -> Matcher.quoteReplacement(local.variable(found.group(1)).orElse(found.group())));
@@ -47,7 +47,7 @@ record SshConfigTokens(
         return replace(text, Map.of());
     }
 
-    private String replace(String text, Map<Character, String> more) {
+    private String replace(String text, Map<Character, String> additional) {
         StringBuilder filled = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -56,7 +56,7 @@ record SshConfigTokens(
                 continue;
             }
             char token = text.charAt(++i);
-            String value = more.get(token);
+            String value = additional.get(token);
             filled.append(value == null ? value(token) : value);
         }
         return filled.toString();

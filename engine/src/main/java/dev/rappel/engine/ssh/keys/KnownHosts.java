@@ -61,9 +61,9 @@ public final class KnownHosts {
     }
 
     /** Returns these entries followed by the given ones. */
-    public KnownHosts and(KnownHosts more) {
+    public KnownHosts and(KnownHosts additional) {
         List<KnownHost> all = new ArrayList<>(lines);
-        all.addAll(more.lines);
+        all.addAll(additional.lines);
         return new KnownHosts(all);
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param names the process names, without their arguments, which may contain secrets
  */
 public record OrphanedScript(ShellProcessId shell, String user, List<String> processes, String names) {
-    private static final String LEFT = "left ";
+    private static final String ORPHAN_PREFIX = "left ";
 
     /**
      * A script that prints one line per orphaned shell, prefixed with {@code $1}, for {@link #of} to parse. It skips
@@ -71,7 +71,7 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
     /** Parses a line printed by {@link #FIND}; returns empty for any other line. */
     public static Optional<OrphanedScript> of(String line) {
         String[] fields = line.split(" ", 7);
-        return line.startsWith(LEFT) && fields.length == 7
+        return line.startsWith(ORPHAN_PREFIX) && fields.length == 7
                 ? Optional.of(new OrphanedScript(
                         new ShellProcessId(fields[1], fields[2], fields[3]),
                         fields[4],

@@ -67,7 +67,7 @@ public final class RemoteShell {
             %s
             echo '
             %s hello' $self; unset self
-            """.formatted(ShellProcessId.NAME_ITSELF, nonce).getBytes(StandardCharsets.UTF_8);
+            """.formatted(ShellProcessId.IDENTIFY_SCRIPT, nonce).getBytes(StandardCharsets.UTF_8);
         boolean open = false;
         try {
             int _ = exec.send(begin, begin.length, OPEN_TIMEOUT);
@@ -171,7 +171,7 @@ public final class RemoteShell {
         StringBuilder text = new StringBuilder();
         List<ScriptOutputParser> frames = new ArrayList<>();
         begin(text);
-        String files = FileStatusBatch.ask(scripts);
+        String files = FileStatusBatch.prelude(scripts);
         text.append(files);
         for (Script script : scripts) {
             frames.add(frame(script, maxOutput, frames.size() + 1 == scripts.size(), text));

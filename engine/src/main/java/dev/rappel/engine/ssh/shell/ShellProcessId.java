@@ -21,7 +21,7 @@ public record ShellProcessId(String pid, String start, String boot) {
      * Shell code that stores the shell's process identity in {@code $self}. It avoids forking because it runs on
      * every connection.
      */
-    public static final String NAME_ITSELF = """
+    public static final String IDENTIFY_SCRIPT = """
         self() {
           read -r line </proc/$$/stat
           read -r boot </proc/sys/kernel/random/boot_id
@@ -32,7 +32,7 @@ public record ShellProcessId(String pid, String start, String boot) {
         unset -f self; unset line boot
         """;
 
-    /** Parses the value set by {@link #NAME_ITSELF}; returns empty if it is malformed. */
+    /** Parses the value set by {@link #IDENTIFY_SCRIPT}; returns empty if it is malformed. */
     public static Optional<ShellProcessId> of(String text) {
         String[] parts = text.strip().split(" +", -1);
         return parts.length == 3 ? Optional.of(new ShellProcessId(parts[0], parts[1], parts[2])) : Optional.empty();

@@ -283,22 +283,22 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
                 return connection.get();
             }
             SshLogin result = attempt.login();
-            tried.addAll(result.tried());
+            tried.addAll(result.offeredMethods());
             untried.subList(0, result.keys()).forEach(c -> refused.add(c.publicKey()));
-            int more = result.takesKeys() ? untried.size() - result.keys() : 0;
-            if (result.takesKeys() && more == 0 && !last) {
+            int untriedKeys = result.takesKeys() ? untried.size() - result.keys() : 0;
+            if (result.takesKeys() && untriedKeys == 0 && !last) {
                 int locked = ring.locked().size();
                 asked = System.nanoTime();
                 ring = unlock(ring, settings, given);
                 end += System.nanoTime() - asked;
-                more = locked - ring.locked().size();
+                untriedKeys = locked - ring.locked().size();
             }
-            if (more == 0 || last) {
+            if (untriedKeys == 0 || last) {
                 Optional<Failure> withheld = attempt.passwordWithheld();
                 if (withheld.isPresent()) {
                     throw withheld.get();
                 }
-                throw explainer.denied(tried, result.allowed(), ring, result.hadPartialSuccess(), more);
+                throw explainer.denied(tried, result.allowed(), ring, result.hadPartialSuccess(), untriedKeys);
             }
         }
     }

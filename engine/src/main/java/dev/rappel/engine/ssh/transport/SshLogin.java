@@ -48,7 +48,7 @@ final class SshLogin {
     }
 
     /** The login methods that were offered to the host. */
-    List<String> tried() {
+    List<String> offeredMethods() {
         return tried;
     }
 

@@ -148,7 +148,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
             Act.Kind kind, ModuleCall<GroupArguments> call, String what, Group then, Step step) {
         String name = call.args().name();
         Act act = Act.quiet(kind, "group " + name, what, step)
-                .having(kind == Act.Kind.REMOVE ? List.of() : List.of(new GroupCreated(name)));
+                .withEffects(kind == Act.Kind.REMOVE ? List.of() : List.of(new GroupCreated(name)));
         return new Change.Some<>(
                 List.of(act), then, then.gid().isEmpty() && kind == Act.Kind.CREATE ? Set.of("gid") : Set.of());
     }

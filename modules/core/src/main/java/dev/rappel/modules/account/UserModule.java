@@ -113,7 +113,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                         args.group().stream(), args.groups().stream().flatMap(List::stream))
                 .map(Value.Text::new);
         Script script = Script.of(SCRIPT, TIMEOUT, Stream.concat(words, groups).toArray(Value[]::new));
-        return new ObservationMethod.Scripted<>(script.having(Script.Impact.NONE), UserModule::read);
+        return new ObservationMethod.Scripted<>(script.withImpact(Script.Impact.NONE), UserModule::read);
     }
 
     private static Value hash(UserArguments args) {
@@ -214,10 +214,10 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         return Act.quiet(kind, "user " + args.name(), what, steps.toArray(Step[]::new));
     }
 
-    private static Step step(UserArguments args, String what, String... more) {
+    private static Step step(UserArguments args, String what, String... additional) {
         return ScriptFactory.step(
                 SCRIPT,
-                Stream.concat(Stream.of(what, args.name()), Stream.of(more)).toArray(String[]::new));
+                Stream.concat(Stream.of(what, args.name()), Stream.of(additional)).toArray(String[]::new));
     }
 
     private static List<Act> present(User state, UserArguments args) {

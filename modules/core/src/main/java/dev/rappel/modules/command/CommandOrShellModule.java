@@ -156,10 +156,10 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                                         .orElse(""),
                         new Step.Run(CommandScript.run(call)));
                 if (act.kind() == Act.Kind.REMOVE) {
-                    act = act.having(List.of(new PossibleRemoval()));
+                    act = act.withEffects(List.of(new PossibleRemoval()));
                 }
                 yield new Change.Some<>(
-                        List.of(act.declaring(args.disruption().stream().toList())),
+                        List.of(act.withAddedEffects(args.disruption().stream().toList())),
                         new CommandState(new Need.No("it ran"), state.ran()),
                         RESULT);
             }

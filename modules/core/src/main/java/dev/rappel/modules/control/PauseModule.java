@@ -40,7 +40,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
         }
         PauseArguments args = call.args();
         String time = args.time().map(DurationText::print).orElse("");
-        Act act = args.asks()
+        Act act = args.isInteractive()
                 ? Act.quiet(
                         time.isEmpty() ? Act.Kind.ASK : Act.Kind.CHECK,
                         "a person",
@@ -58,7 +58,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
         PauseArguments args = call.args();
         Countdown time = Countdown.stopwatch();
         String typed = "";
-        if (args.asks()) {
+        if (args.isInteractive()) {
             typed = ask(host, args);
         } else {
             sleep(host, args.time().orElse(Duration.ZERO));

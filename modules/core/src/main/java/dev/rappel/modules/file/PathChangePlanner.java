@@ -61,9 +61,9 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                     state.me().user(), state.within().getFirst().path()),
                     "add `become: true` to the task");
         }
-        Act act = Act.quiet(Act.Kind.REMOVE, path.text(), state.at().noun(), PathChangeSteps.aside(path))
-                .having(List.of(new FileEffect.Removed(path)))
-                .detailing(Map.of("before", summary(state.at())));
+        Act act = Act.quiet(Act.Kind.REMOVE, path.text(), state.at().noun(), PathChangeSteps.moveAside(path))
+                .withEffects(List.of(new FileEffect.Removed(path)))
+                .withDetails(Map.of("before", summary(state.at())));
         return some(act, state.at(new PathEntry.Absent()));
     }
 
@@ -135,7 +135,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                 path.text(),
                                 "new directory, " + FileOwnership.describe(owned),
                                 PathChangeSteps.directory(path, owned))
-                        .having(List.of(new FileEffect.DirectoryCreated(path, owned)));
+                        .withEffects(List.of(new FileEffect.DirectoryCreated(path, owned)));
                 yield some(act, state.at(new PathEntry.Directory(owned)));
             }
             case PathEntry.Directory directory -> planOwnership(state, directory.owned());
@@ -161,7 +161,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         List<Step> steps = new ArrayList<>();
         if (state.at() instanceof PathEntry.RegularFile) {
-            steps.add(PathChangeSteps.aside(path));
+            steps.add(PathChangeSteps.moveAside(path));
         }
         List<String> descriptions = new ArrayList<>();
         if (!description.isEmpty()) {
@@ -200,8 +200,8 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         Act.Kind kind = state.at() instanceof PathEntry.Absent ? Act.Kind.CREATE : Act.Kind.CHANGE;
         return some(
                 Act.quiet(kind, path.text(), String.join(", ", descriptions), steps.toArray(Step[]::new))
-                        .having(description.isEmpty() ? List.of() : List.of(new PlannedLink(path.text(), target)))
-                        .detailing(Map.of(
+                        .withEffects(description.isEmpty() ? List.of() : List.of(new PlannedLink(path.text(), target)))
+                        .withDetails(Map.of(
                                 "before",
                                 summary(state.at()),
                                 "target",
@@ -245,8 +245,8 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                 path.text(),
                                 String.join(", ", descriptions) + describeLinkTarget(state),
                                 steps.toArray(Step[]::new))
-                        .having(effects)
-                        .detailing(Map.of(
+                        .withEffects(effects)
+                        .withDetails(Map.of(
                                 "permissions_before",
                                 FileOwnership.summary(now),
                                 "permissions",
@@ -275,8 +275,8 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (args.kind() == FileArguments.State.TOUCH && before.at() instanceof PathEntry.Absent) {
             return empty().undo(before);
         }
-        boolean more = before.withinCut() || before.within().size() > MAX_RECORDED_ENTRIES;
-        if (args.kind() != FileArguments.State.ABSENT && more) {
+        boolean hasMore = before.withinCut() || before.within().size() > MAX_RECORDED_ENTRIES;
+        if (args.kind() != FileArguments.State.ABSENT && hasMore) {
             return new Undo.Impossible("the permissions of more than "
                     + MAX_RECORDED_ENTRIES
                     + " entries in "

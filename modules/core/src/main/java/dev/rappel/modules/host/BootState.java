@@ -121,7 +121,7 @@ public record BootState(String id, boolean root, String system, List<String> nee
                 .toList();
     }
 
-    BootState needing(String why) {
+    BootState withRebootReason(String why) {
         return new BootState(id, root, system, List.of(why), units);
     }
 

@@ -86,7 +86,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                         .flatMap(act -> act.effects(PlannedPackageChanges.class))
                         .findAny()
                         .isPresent()
-                ? observed.needing("earlier tasks change packages")
+                ? observed.withRebootReason("earlier tasks change packages")
                 : observed;
     }
 
@@ -125,7 +125,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                         Optional.empty(),
                         true,
                         List.of(ScriptFactory.step("systemctl reboot --message=\"$1\"", args.msg())))
-                .declaring(List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.TEMPORARY))));
+                .withAddedEffects(List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.TEMPORARY))));
         return new Change.Some<>(acts, state, Set.of(REBOOTED, "elapsed"));
     }
 

@@ -198,7 +198,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                             name,
                             state.live().orElseThrow() + " → " + args.value().orElseThrow(),
                             set(name, args.value().orElseThrow()))
-                    .detailing(Map.of(
+                    .withDetails(Map.of(
                             "before",
                             state.live().orElseThrow(),
                             "value",

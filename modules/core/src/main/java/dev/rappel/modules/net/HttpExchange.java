@@ -69,9 +69,9 @@ public final class HttpExchange {
         ByteBuffer buffer = ByteBuffer.allocate(1 << 14);
         boolean begun = false;
         while (true) {
-            boolean more = channel.read(buffer) >= 0;
+            boolean hasMore = channel.read(buffer) >= 0;
             begun |= buffer.position() > 0;
-            if (more) {
+            if (hasMore) {
                 boolean _ = codec.writeInbound(Unpooled.copiedBuffer(buffer.flip()));
             } else {
                 end();
@@ -90,7 +90,7 @@ public final class HttpExchange {
                     response.release();
                 }
             }
-            if (!more) {
+            if (!hasMore) {
                 throw new EOFException(
                         begun
                                 ? "the connection closed in the middle of the response"

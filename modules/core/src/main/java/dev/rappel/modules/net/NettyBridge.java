@@ -138,7 +138,7 @@ public final class NettyBridge implements AutoCloseable {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             boolean _ = connections.add(closer);
-            Thread.ofVirtual().name("bridge-in").start(() -> inward(context));
+            Thread.ofVirtual().name("bridge-in").start(() -> pumpInbound(context));
         }
 
         @Override
@@ -170,7 +170,7 @@ public final class NettyBridge implements AutoCloseable {
             var _ = context.close();
         }
 
-        private void inward(ChannelHandlerContext context) {
+        private void pumpInbound(ChannelHandlerContext context) {
             try {
                 ByteChannel channel = open();
                 remote = Optional.of(channel);
@@ -178,7 +178,7 @@ public final class NettyBridge implements AutoCloseable {
                     NettyBridge.end(channel);
                     return;
                 }
-                Thread.ofVirtual().name("bridge-out").start(() -> outward(context, channel));
+                Thread.ofVirtual().name("bridge-out").start(() -> pumpOutbound(context, channel));
                 ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
                 while (channel.read(buffer) >= 0) {
                     buffer.flip();
@@ -198,7 +198,7 @@ public final class NettyBridge implements AutoCloseable {
             }
         }
 
-        private void outward(ChannelHandlerContext context, ByteChannel channel) {
+        private void pumpOutbound(ChannelHandlerContext context, ByteChannel channel) {
             try {
                 for (byte[] bytes = outgoing.take(); bytes.length > 0; bytes = outgoing.take()) {
                     ByteBuffer buffer = ByteBuffer.wrap(bytes);

@@ -73,12 +73,12 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                     ? new ObservationMethod.Known<>(new PackagePlan(true, List.of(), Set.of(), Set.of()))
                     : new ObservationMethod.Scripted<>(
                             script("age", QUERY_TIMEOUT, staleAfter, call, List.of())
-                                    .having(Script.Impact.NONE),
+                                    .withImpact(Script.Impact.NONE),
                             PackagePlan::readAge);
         }
         return new ObservationMethod.Scripted<>(
                 script("look", SIMULATION_TIMEOUT, staleAfter, call, call.args().name())
-                        .having(Script.Impact.NONE),
+                        .withImpact(Script.Impact.NONE),
                 PackagePlan::read);
     }
 
@@ -146,7 +146,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             }
         });
         Act act = Act.quiet(changed.kind(), "packages", String.join("\n", lines), step)
-                .declaring(effects);
+                .withAddedEffects(effects);
         return new Change.Some<>(
                 List.of(act), new PackagePlan(true, List.of(), state.available(), state.configured()), Set.of(CHANGES));
     }
@@ -170,7 +170,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     private static void awaitLock(HostAccess host, ModuleCall<PackageArguments> call)
             throws Failure, InterruptedException {
         Duration timeout = Duration.ofSeconds(call.args().lockTimeout());
-        Script busy = script("busy", QUERY_TIMEOUT, "", call, List.of()).having(Script.Impact.NONE);
+        Script busy = script("busy", QUERY_TIMEOUT, "", call, List.of()).withImpact(Script.Impact.NONE);
         Countdown time = new Countdown(timeout);
         while (true) {
             String holder = host.run(busy).out().strip();

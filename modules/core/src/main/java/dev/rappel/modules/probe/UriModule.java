@@ -39,7 +39,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
             return new ObservationMethod.Known<>(
                     UriResult.noResponse(call.args().url(), "not sent yet", Duration.ZERO));
         }
-        return new ObservationMethod.Direct<>(host -> ask(host, call));
+        return new ObservationMethod.Direct<>(host -> send(host, call));
     }
 
     @Override
@@ -73,7 +73,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<UriArguments> call, Act act)
             throws Failure, InterruptedException {
-        UriResult response = ask(host, call);
+        UriResult response = send(host, call);
         if (call.args().statusCode().contains(response.status())) {
             return response.result();
         }
@@ -90,7 +90,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
                 .evidence(call.secret().isEmpty() ? response.shown() : List.of());
     }
 
-    private static UriResult ask(HostAccess host, ModuleCall<UriArguments> call) throws Failure, InterruptedException {
+    private static UriResult send(HostAccess host, ModuleCall<UriArguments> call) throws Failure, InterruptedException {
         UriArguments args = call.args();
         Countdown time = Countdown.stopwatch();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

@@ -57,7 +57,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
         call.args().dropIns().keySet().stream().sorted().forEach(n -> parameters.add(new Value.Text(n)));
         Script script = new Script(
                         UnitQuery.OBSERVE, parameters, UnitChangePlanner.environment(call.args()), QUERY_TIMEOUT)
-                .having(Script.Impact.NONE);
+                .withImpact(Script.Impact.NONE);
         return new ObservationMethod.Scripted<>(script, reply -> UnitStateReader.read(unit(call), reply, call));
     }
 

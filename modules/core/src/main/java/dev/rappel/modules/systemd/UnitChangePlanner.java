@@ -28,7 +28,7 @@ final class UnitChangePlanner {
     static final String SERVED = "served";
 
     /** The key of the property that holds systemd's errors about the unit's files, separated by {@code |}. */
-    private static final String BAD = "bad";
+    private static final String LOAD_ERRORS = "bad";
 
     /** The name of the result field that is set when this task has stopped the unit. */
     static final String STOPPED = "stopped";
@@ -53,7 +53,7 @@ final class UnitChangePlanner {
                 || args.enabled().equals(Optional.of(true))
                 || !args.dropIns().isEmpty();
         if (wanted && state.get("LoadState").equals("bad-setting")) {
-            String errors = state.get(BAD).replace("|", "; ");
+            String errors = state.get(LOAD_ERRORS).replace("|", "; ");
             return new Change.Blocked<>(
                     "systemd rejects " + state.unit() + (errors.isEmpty() ? "" : ": " + errors),
                     "correct the unit; `systemd-analyze verify " + state.unit() + "` shows the details",
@@ -167,7 +167,7 @@ final class UnitChangePlanner {
             acts.add(disrupting(state, UnitAction.RESTART, Disruption.Extent.TEMPORARY));
         } else if (start) {
             acts.add(act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ENQUEUE_JOB)
-                    .declaring(List.of(
+                    .withAddedEffects(List.of(
                             new ServiceStart(new Disruption.Unit(state.unit())),
                             new PlannedUnitState(state.id(), true))));
         } else if (reload) {
@@ -265,7 +265,7 @@ final class UnitChangePlanner {
                         state.unit(),
                         verb.word(),
                         run(script, new Value.Text(state.unit()), new Value.Text(verb.word())))
-                .having(List.of(verb));
+                .withEffects(List.of(verb));
     }
 
     private static Act disrupting(UnitState state, UnitAction verb, Disruption.Extent extent) {
@@ -277,7 +277,7 @@ final class UnitChangePlanner {
                         true,
                         List.of(run(
                                 UnitScripts.ENQUEUE_JOB, new Value.Text(state.unit()), new Value.Text(verb.word()))))
-                .having(List.of(
+                .withEffects(List.of(
                         verb,
                         new Disruption(new Disruption.Unit(state.unit()), extent),
                         new PlannedUnitState(state.id(), verb != UnitAction.STOP)));

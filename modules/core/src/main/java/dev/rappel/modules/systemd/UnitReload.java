@@ -32,7 +32,7 @@ final class UnitReload {
      */
     static Act act(UnitState state, SystemdArguments args) {
         return Act.quiet(Act.Kind.INTERRUPT, state.unit(), UnitAction.RELOAD.word(), step(state, args, "reload"))
-                .declaring(List.of(
+                .withAddedEffects(List.of(
                         UnitAction.RELOAD,
                         new Disruption(new Disruption.Unit(state.unit()), Disruption.Extent.TEMPORARY)));
     }

@@ -102,7 +102,7 @@ final class UnitActsTest {
     @Test
     void a_program_is_another_one_once_a_link_on_the_way_to_it_leads_elsewhere() {
         UnitState runs = unit("active", "enabled", false);
-        Act link = Act.quiet(Act.Kind.CHANGE, "/opt", "").having(List.of(new PlannedLink("/opt", "/b")));
+        Act link = Act.quiet(Act.Kind.CHANGE, "/opt", "").withEffects(List.of(new PlannedLink("/opt", "/b")));
         Act privileges = Act.quiet(Act.Kind.CHANGE, "/opt", "0755 → 0700");
         assertThat(module.predict(runs, RUNS, List.of(link)).differs()).isTrue();
         assertThat(module.predict(runs, RUNS, List.of(privileges)).differs()).isFalse();
@@ -215,7 +215,7 @@ final class UnitActsTest {
     void a_stop_by_another_module_is_predicted_under_any_name_of_the_unit() {
         UnitState alias = unit("active", "enabled", false).with("Id", "real.service");
         Act stop = Act.quiet(Act.Kind.INTERRUPT, "real.service", "")
-                .declaring(List.of(new PlannedUnitState("real.service", false)));
+                .withAddedEffects(List.of(new PlannedUnitState("real.service", false)));
 
         assertThat(words(change(module.predict(alias, RUNS, List.of(stop)), RUNS)))
                 .containsExactly("start");

@@ -422,6 +422,6 @@ class UnitsHereTest {
         return systemd.predict(
                 seen,
                 call,
-                List.of(Act.quiet(Act.Kind.CHANGE, path.toString(), "").having(List.of(links))));
+                List.of(Act.quiet(Act.Kind.CHANGE, path.toString(), "").withEffects(List.of(links))));
     }
 }

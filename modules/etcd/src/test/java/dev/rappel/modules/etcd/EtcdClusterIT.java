@@ -147,7 +147,7 @@ final class EtcdClusterIT {
                 .findFirst()
                 .orElseThrow();
         assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS)).isInstanceOf(GuardVerdict.Allowed.class);
-        assertThat(QuorumGuard.judge(state, leader)).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(QuorumGuard.evaluate(state, leader)).isInstanceOf(GuardVerdict.Denied.class);
         cluster.machine(third.name()).exec("systemctl stop etcd");
         try {
             assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS))

@@ -57,7 +57,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     private static final Map<List<String>, ArchiveListing> CACHE = new HashMap<>();
 
     /** Lists a local archive. The result is cached for all hosts. */
-    static ArchiveListing here(UnarchiveArguments args, FileContent.Local archive)
+    static ArchiveListing listLocal(UnarchiveArguments args, FileContent.Local archive)
             throws Failure, InterruptedException {
         List<String> key = new ArrayList<>(List.of(archive.sha256()));
         key.addAll(args.selectionArguments());
@@ -193,7 +193,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
         for (Entry entry : entries) {
             if (escapesDirectory(entry.name)
                     || (entry.type == 'h' && escapesDirectory(entry.target))
-                    || above(entry.name).stream().anyMatch(links::contains)) {
+                    || ancestors(entry.name).stream().anyMatch(links::contains)) {
                 return Optional.of("has an entry outside the destination directory: " + entry.name);
             }
             if (!names.add(entry.name) && entry.type != 'd') {
@@ -215,7 +215,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     }
 
     /** Returns the ancestor directories of an entry. */
-    static List<String> above(String name) {
+    static List<String> ancestors(String name) {
         List<String> above = new ArrayList<>();
         for (int at = name.indexOf('/'); at > 0; at = name.indexOf('/', at + 1)) {
             above.add(name.substring(0, at));
@@ -226,7 +226,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     /** Returns the names of all entries and their ancestor directories. */
     List<String> names() {
         return entries.stream()
-                .flatMap(entry -> Stream.concat(above(entry.name).stream(), Stream.of(entry.name)))
+                .flatMap(entry -> Stream.concat(ancestors(entry.name).stream(), Stream.of(entry.name)))
                 .distinct()
                 .toList();
     }

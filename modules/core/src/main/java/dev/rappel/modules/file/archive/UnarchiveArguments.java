@@ -123,8 +123,8 @@ public record UnarchiveArguments(
     }
 
     /** Creates a script with the task's deadline and the given parameters. */
-    Script script(String text, List<String> first, List<String> more) {
-        List<Value> arguments = Stream.concat(first.stream(), more.stream())
+    Script script(String text, List<String> first, List<String> additional) {
+        List<Value> arguments = Stream.concat(first.stream(), additional.stream())
                 .<Value>map(Value.Text::new)
                 .toList();
         return new Script(text, arguments, new LinkedHashMap<>(), deadline);

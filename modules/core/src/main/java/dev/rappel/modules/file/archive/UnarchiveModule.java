@@ -75,7 +75,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         Optional<FileContent.Local> sent = sent(call);
         ArchiveListing archive;
         if (sent.isPresent()) {
-            archive = ArchiveListing.here(args, sent.get());
+            archive = ArchiveListing.listLocal(args, sent.get());
         } else {
             String path = args.hostSrc().orElseThrow();
             ScriptResult listed = host.run(args.listing(path));
@@ -128,7 +128,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                         Map.of(),
                         false,
                         false,
-                        observed.ownership().inheriting(inheritedGroup))
+                        observed.ownership().withInheritedGroup(inheritedGroup))
                 : observed;
         Set<HostPath> paths = state.paths().collect(Collectors.toSet());
         return earlier.stream().anyMatch(act -> touches(act, paths)) ? state.decidedLater() : state;
@@ -141,7 +141,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                         || (act.kind() == Act.Kind.REMOVE
                                                 && path.text().startsWith(act.place() + "/")))
                         || act.effects(FileEffect.Unpacked.class)
-                                .anyMatch(archive -> paths.stream().anyMatch(archive::brings)));
+                                .anyMatch(archive -> paths.stream().anyMatch(archive::affects)));
     }
 
     /** Later tasks may depend on any of the extracted files. */
@@ -187,7 +187,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                 args.dest(),
                                 description,
                                 steps(state, call).toArray(Step[]::new))
-                        .having(List.of(new FileEffect.Unpacked(
+                        .withEffects(List.of(new FileEffect.Unpacked(
                                 state.directory().orElseThrow(), Set.copyOf(state.unpackedNames()))))),
                 state.unpacked(),
                 Set.of());

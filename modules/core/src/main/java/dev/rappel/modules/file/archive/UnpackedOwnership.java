@@ -39,11 +39,11 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
                                 .filter(names -> !names.isEmpty())
                                 .map(Names::parse)
                                 .toList())
-                .inheriting(Optional.ofNullable(answer.get("setgid")));
+                .withInheritedGroup(Optional.ofNullable(answer.get("setgid")));
     }
 
     /** Returns a copy in which new files inherit the group of a setgid destination directory. */
-    UnpackedOwnership inheriting(Optional<String> group) {
+    UnpackedOwnership withInheritedGroup(Optional<String> group) {
         return new UnpackedOwnership(new Names(creator.user(), group.orElse(creator.group())), restored);
     }
 

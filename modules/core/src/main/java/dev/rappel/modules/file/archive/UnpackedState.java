@@ -210,7 +210,7 @@ record UnpackedState(
                     Change.Lifted.BY_PROGRAMS));
         }
         Set<String> directories = archive.names().stream()
-                .flatMap(name -> ArchiveListing.above(name).stream())
+                .flatMap(name -> ArchiveListing.ancestors(name).stream())
                 .collect(Collectors.toSet());
         archive.entries().stream().filter(e -> e.type() == 'd').forEach(e -> directories.add(e.name()));
         for (Map.Entry<String, Present> entry : there.entrySet()) {

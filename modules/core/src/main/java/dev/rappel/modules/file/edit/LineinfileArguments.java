@@ -83,7 +83,7 @@ public record LineinfileArguments(
         TextLines lines = new TextLines(text);
         String own = line.orElse("").replaceFirst("\r?\n$", "");
         Optional<PythonPattern> wanted =
-                regexp.map(r -> PythonPattern.of("regexp", r)).or(() -> searchString.map(PythonPattern::literally));
+                regexp.map(r -> PythonPattern.of("regexp", r)).or(() -> searchString.map(PythonPattern::literal));
         int[] found = IntStream.range(0, lines.count())
                 .filter(at -> wanted.map(w -> w.matches(lines.whole(at)))
                         .orElse(!adds() && lines.get(at).equals(own)))

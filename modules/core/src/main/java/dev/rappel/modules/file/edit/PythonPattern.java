@@ -74,7 +74,7 @@ record PythonPattern(Pattern java) {
     }
 
     /** Returns a pattern that matches this string literally. */
-    static PythonPattern literally(String text) {
+    static PythonPattern literal(String text) {
         return new PythonPattern(Pattern.compile(text, Pattern.LITERAL));
     }
 

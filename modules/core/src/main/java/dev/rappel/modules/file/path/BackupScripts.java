@@ -98,7 +98,7 @@ public final class BackupScripts {
      * move too. Any existing backup is rotated first, so that {@code kept} always holds the backup that rollback
      * expects.
      */
-    static final String ASIDE = FUNCTIONS + """
+    static final String MOVE_ASIDE = FUNCTIONS + """
         away "$2"
         """ + ROTATE + """
         if [ ! -e "$1" ] && [ ! -L "$1" ]; then clear; exit 0; fi
@@ -114,10 +114,10 @@ public final class BackupScripts {
         """;
 
     /**
-     * Restores the most recent backup made by {@link #ASIDE}. If the path has been recreated in the meantime, for
+     * Restores the most recent backup made by {@link #MOVE_ASIDE}. If the path has been recreated in the meantime, for
      * example by a service, the new entry is moved next to the backup.
      */
-    static final String ASIDE_BACK = FUNCTIONS + """
+    static final String RESTORE_MOVED = FUNCTIONS + """
         search "$2"
         if [ -e "$1" ] || [ -L "$1" ]; then
           if [ ! -e "$kept" ] && [ ! -L "$kept" ]; then exit 0; fi

@@ -22,7 +22,7 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
      */
     record Unpacked(HostPath directory, Set<String> names) implements OnPath {
         /** Whether extracting the archive creates or changes the given path. */
-        public boolean brings(HostPath path) {
+        public boolean affects(HostPath path) {
             HostPath at = path;
             while (!at.equals(directory) && at.isIn(directory)) {
                 if (names.contains(directory.nameOf(at))) {

@@ -75,8 +75,8 @@ public record FilePlacement(
                         same ? Optional.empty() : difference(state.at()),
                         false,
                         same ? List.of(PathChangeSteps.setPermissions(dest, after)) : steps(state, after))
-                .having(effects(same, expected))
-                .detailing(details(state.at(), after));
+                .withEffects(effects(same, expected))
+                .withDetails(details(state.at(), after));
         return new Change.Some<>(
                 List.of(state.placed(act)),
                 state.at(expected),

@@ -97,7 +97,7 @@ public final class PathChangeSteps {
      * Restores a link's previous target during rollback. Takes the parameters of {@link #LINK}, plus the target that
      * the change set as $4. A link that has been retargeted since the change is left unchanged.
      */
-    private static final String LINK_BACK = """
+    private static final String RESTORE_LINK = """
         if [ -e "$1" ] && [ ! -L "$1" ]; then exit 0; fi
         if [ -L "$1" ] && [ "$(readlink -- "$1")" != "$4" ]; then exit 0; fi
         """ + LINK;
@@ -168,7 +168,7 @@ public final class PathChangeSteps {
     }
 
     public static Step linkBack(HostPath path, String target, String written) {
-        return run(LINK_BACK, path.text(), target, path.fresh().text(), written);
+        return run(RESTORE_LINK, path.text(), target, path.fresh().text(), written);
     }
 
     public static Step withinBack(List<PathState.Within> within) {
@@ -185,12 +185,12 @@ public final class PathChangeSteps {
                 path.fresh().text());
     }
 
-    public static Step aside(HostPath path) {
-        return run(BackupScripts.ASIDE, path.text(), path.removed().text());
+    public static Step moveAside(HostPath path) {
+        return run(BackupScripts.MOVE_ASIDE, path.text(), path.removed().text());
     }
 
     public static Step asideBack(HostPath path) {
-        return run(BackupScripts.ASIDE_BACK, path.text(), path.removed().text());
+        return run(BackupScripts.RESTORE_MOVED, path.text(), path.removed().text());
     }
 
     /**

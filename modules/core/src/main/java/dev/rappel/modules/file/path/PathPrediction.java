@@ -105,7 +105,7 @@ public final class PathPrediction {
                 }
             }
             case FileEffect.Unpacked archive -> {
-                if (archive.brings(path)) {
+                if (archive.affects(path)) {
                     state = state.place(Optional.empty());
                 }
             }

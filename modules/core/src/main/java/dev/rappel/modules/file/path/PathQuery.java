@@ -41,7 +41,7 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
     /** The size limit for a file to be edited, which must be transferred in full. */
     public static final int EDIT_LIMIT = 1024 * 1024;
 
-    private static final int WITHIN_LIMIT = 300_000;
+    private static final int MAX_LISTING_BYTES = 300_000;
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
     /**
@@ -212,7 +212,7 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
                 value(ownership.group().orElse("")),
                 value(ownership.mode().map(m -> Integer.toOctalString(m.bits())).orElse("")),
                 value(recurse ? "1" : "0"),
-                value(Integer.toString(WITHIN_LIMIT)),
+                value(Integer.toString(MAX_LISTING_BYTES)),
                 value(wanted.filter(w -> w.size() >= LARGE).isPresent() ? "1" : "0"));
     }
 
@@ -265,7 +265,7 @@ public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, 
         String[] above = require(output, "above").split(" ", -1);
         List<PathState.Within> within = new ArrayList<>();
         String inside = output.containsKey("within") ? decode(require(output, "within")) : "";
-        boolean cut = inside.getBytes(StandardCharsets.UTF_8).length >= WITHIN_LIMIT;
+        boolean cut = inside.getBytes(StandardCharsets.UTF_8).length >= MAX_LISTING_BYTES;
         for (String entry : inside.split("\0", -1)) {
             if (entry.equals("!")) {
                 throw Failure.of(Failure.Kind.REFUSED, "cannot list all contents of " + path.text())

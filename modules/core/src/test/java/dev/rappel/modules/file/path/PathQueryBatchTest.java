@@ -68,7 +68,7 @@ class PathQueryBatchTest {
                 all.add(query(name, follow, Optional.of("one\n")).script());
             }
         }
-        String known = FileStatusBatch.ask(all);
+        String known = FileStatusBatch.prelude(all);
         assertThat(known).contains(directory + "/small").doesNotContain("blank");
         for (Script script : all) {
             assertThat(host.run(after(known, script)))
@@ -81,7 +81,7 @@ class PathQueryBatchTest {
     void what_is_known_costs_no_process() throws Exception {
         Script small = query("small", false, Optional.of("one\n")).script();
         Script other = query("other", false, Optional.of("two\n")).script();
-        String known = FileStatusBatch.ask(List.of(small, other)) + NO_PROCESS;
+        String known = FileStatusBatch.prelude(List.of(small, other)) + NO_PROCESS;
         LocalHost host = new LocalHost(notes);
         assertThat(host.run(after(known, other))).isEqualTo(host.run(other));
     }
@@ -91,6 +91,6 @@ class PathQueryBatchTest {
         Script small = query("small", false, Optional.empty()).script();
         Script kernel =
                 new PathQuery(new HostPath("/proc/kmsg"), false, Optional.empty(), FileOwnership.ANY, false).script();
-        assertThat(FileStatusBatch.ask(List.of(small, small, kernel))).isEmpty();
+        assertThat(FileStatusBatch.prelude(List.of(small, small, kernel))).isEmpty();
     }
 }

@@ -29,7 +29,7 @@ final class AvailabilityProber implements BackgroundTask {
     private static final Duration FAILURE_BACKOFF = Duration.ofMillis(100);
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
-    private static final String HAND_OVER = "hand-over";
+    private static final String TRANSFER_PHASE = "hand-over";
 
     private final List<ProbeConnection> members = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -51,7 +51,7 @@ final class AvailabilityProber implements BackgroundTask {
         AvailabilityProber prober = new AvailabilityProber(hosts, call);
         for (int i = 0; i < prober.members.size(); i++) {
             int number = i;
-            prober.begin("availability-" + i, () -> prober.ask(number));
+            prober.begin("availability-" + i, () -> prober.probeMember(number));
         }
         if (prober.args.writes()) {
             prober.begin("availability-writes", prober::write);
@@ -78,7 +78,7 @@ final class AvailabilityProber implements BackgroundTask {
         }));
     }
 
-    private void ask(int number) throws InterruptedException {
+    private void probeMember(int number) throws InterruptedException {
         ProbeConnection member = members.get(number);
         boolean first = true;
         while (!stopped) {
@@ -188,7 +188,7 @@ final class AvailabilityProber implements BackgroundTask {
             if (member.takesWrites()) {
                 try {
                     member.write(args.writeKey(), String.valueOf(count), CALL_TIMEOUT);
-                    recorder.wrote(System.nanoTime());
+                    recorder.recordWrite(System.nanoTime());
                 } catch (Failure | RuntimeException e) {
                     if (!stopped) {
                         recorder.writeFailed();
@@ -201,8 +201,8 @@ final class AvailabilityProber implements BackgroundTask {
 
     @Override
     public void phase(String host, String task, String module, boolean rolling) {
-        boolean handsOver = rolling && module.equals(LeaderStepDownModule.SPEC.name());
-        recorder.phase(handsOver ? HAND_OVER : rolling && !host.isEmpty() ? host : task, System.nanoTime());
+        boolean transfersLeadership = rolling && module.equals(LeaderStepDownModule.SPEC.name());
+        recorder.phase(transfersLeadership ? TRANSFER_PHASE : rolling && !host.isEmpty() ? host : task, System.nanoTime());
     }
 
     @Override
@@ -242,9 +242,9 @@ final class AvailabilityProber implements BackgroundTask {
      */
     private SequencedMap<String, PhaseStatistics> phases() {
         SequencedMap<String, PhaseStatistics> phases = recorder.byPhase();
-        PhaseStatistics transfer = phases.get(HAND_OVER);
+        PhaseStatistics transfer = phases.get(TRANSFER_PHASE);
         if (transfer != null && transfer.leaderChanges == 0) {
-            phases.remove(HAND_OVER);
+            phases.remove(TRANSFER_PHASE);
         }
         return phases;
     }

@@ -90,7 +90,7 @@ final class AvailabilityRecorder {
         sample.errors++;
     }
 
-    synchronized void wrote(long now) {
+    synchronized void recordWrite(long now) {
         current().writes++;
         writeSuccess
                 .filter(before -> now > before)

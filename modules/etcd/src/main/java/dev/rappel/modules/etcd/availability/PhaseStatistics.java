@@ -25,15 +25,15 @@ final class PhaseStatistics {
     }
 
     void gap(Duration seen) {
-        gap = longer(gap, seen);
+        gap = max(gap, seen);
     }
 
     void writeGap(Duration seen) {
-        writeGap = longer(writeGap, seen);
+        writeGap = max(writeGap, seen);
     }
 
     void memberGap(String host, Duration seen) {
-        memberGaps.merge(host, seen, PhaseStatistics::longer);
+        memberGaps.merge(host, seen, PhaseStatistics::max);
     }
 
     void addAll(PhaseStatistics other) {
@@ -49,7 +49,7 @@ final class PhaseStatistics {
         writeGap(other.writeGap);
     }
 
-    private static Duration longer(Duration a, Duration b) {
+    private static Duration max(Duration a, Duration b) {
         return a.compareTo(b) < 0 ? b : a;
     }
 }

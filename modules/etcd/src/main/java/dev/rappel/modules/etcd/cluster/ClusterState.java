@@ -110,7 +110,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
     /** Returns the member that claims leadership in the highest term. */
     public Optional<MemberReport.Answered> leader() {
         return answered().stream()
-                .filter(a -> a.status().leads())
+                .filter(a -> a.status().isLeader())
                 .max((a, b) -> Long.compare(a.status().raftTerm(), b.status().raftTerm()));
     }
 

@@ -19,10 +19,10 @@ import java.util.Optional;
 public final class QuorumGuard {
     private QuorumGuard() {}
 
-    /** Queries the cluster and applies {@link #judge}. */
+    /** Queries the cluster and applies {@link #evaluate}. */
     public static GuardVerdict verdict(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return judge(ClusterQuery.at(host, connections), host.name());
+        return evaluate(ClusterQuery.at(host, connections), host.name());
     }
 
     /**
@@ -37,13 +37,13 @@ public final class QuorumGuard {
 
     /** Applies the rollback check to a given state. */
     static GuardVerdict judgeRollback(ClusterState state, String host) {
-        GuardVerdict verdict = judge(state, host);
+        GuardVerdict verdict = evaluate(state, host);
         boolean served = state.answered().stream().anyMatch(MemberReport.Answered::isHealthy);
         return served && !state.hasQuorumWithout(host) ? verdict : new GuardVerdict.Allowed(verdict.seen());
     }
 
     /** Decides from a given state whether this host's member may be stopped. */
-    public static GuardVerdict judge(ClusterState state, String host) {
+    public static GuardVerdict evaluate(ClusterState state, String host) {
         GuardVerdict verdict = judgeQuorum(state, host);
         return needsLeadershipTransfer(state, host)
                 ? new GuardVerdict.Denied(
@@ -58,10 +58,10 @@ public final class QuorumGuard {
     public static boolean needsLeadershipTransfer(ClusterState state, String host) {
         return judgeQuorum(state, host) instanceof GuardVerdict.Allowed
                 && state.voters().size() > 1
-                && state.on(host).filter(s -> s.status().leads()).isPresent();
+                && state.on(host).filter(s -> s.status().isLeader()).isPresent();
     }
 
-    /** Like {@link #judge}, but ignores leadership. */
+    /** Like {@link #evaluate}, but ignores leadership. */
     private static GuardVerdict judgeQuorum(ClusterState state, String host) {
         List<ListedMember> voters = state.voters();
         Optional<MemberReport.Answered> self = state.on(host);

@@ -102,7 +102,7 @@ record RunningMemberOptions(
 
     static RunningMemberOptions of(HostAccess host, String unit) throws Failure, InterruptedException {
         ScriptResult reply = host.run(Script.of(EtcdProcessScript.SCRIPT + FIND, SCRIPT, new Value.Text(unit))
-                .having(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
+                .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
         if (reply.status() == 3) {
             throw notRunning(host.name(), unit, reply.out().lines().toList());
         } else if (reply.status() == 5 || reply.status() == 6) {

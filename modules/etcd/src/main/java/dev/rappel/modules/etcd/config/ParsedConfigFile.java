@@ -33,7 +33,7 @@ record ParsedConfigFile(String path, String text, List<Entry> entries, Optional<
          * Returns the replacement for the text from {@code start} to {@code end}, containing the
          * given keys.
          */
-        String instead(List<String> keys) {
+        String replacementText(List<String> keys) {
             if (keys.isEmpty()) {
                 return "";
             }

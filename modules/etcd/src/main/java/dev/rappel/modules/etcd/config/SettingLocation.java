@@ -143,7 +143,7 @@ public sealed interface SettingLocation {
                 String rest = given.value().isPresent() ? ": " + given.yaml() : entry.rest();
                 keys.add(entry.indent() + name + rest);
             }
-            return List.of(new TextEdit(path, entry.start(), entry.end(), entry.instead(keys)));
+            return List.of(new TextEdit(path, entry.start(), entry.end(), entry.replacementText(keys)));
         }
 
         /** Inserts another key before this one, in the same mapping. */

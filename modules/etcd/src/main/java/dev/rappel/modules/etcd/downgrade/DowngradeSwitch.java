@@ -40,7 +40,7 @@ final class DowngradeSwitch {
      * Picks a voter on 3.6 or later if possible, because 3.5 applies downgrade requests but never
      * responds.
      */
-    private HostAccess speaker(ClusterState seen) {
+    private HostAccess requestHost(ClusterState seen) {
         return seen.voters(host.partitionHosts()).stream()
                 .filter(voter -> seen.on(voter.name())
                         .filter(a -> DowngradeProgress.reportsStorageVersion(
@@ -54,7 +54,7 @@ final class DowngradeSwitch {
         List<HostAccess> all = host.partitionHosts();
         List<Long> before = Parallel.all(all, h -> NewestRaftSnapshot.newest(h, connections));
         boolean alreadyEnabled = false;
-        HostAccess speaker = speaker(ClusterQuery.at(host, connections));
+        HostAccess speaker = requestHost(ClusterQuery.at(host, connections));
         try (EtcdClient rpc = MemberConnector.open(speaker, connections);
                 StatusPoller poller = StatusPoller.of(host, connections, s -> DowngradeProgress.isLowered(s, target))) {
             MemberStatus status = rpc.status();
@@ -197,7 +197,7 @@ final class DowngradeSwitch {
     }
 
     private void cancel(ClusterState seen) throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(speaker(seen), connections)) {
+        try (EtcdClient rpc = MemberConnector.open(requestHost(seen), connections)) {
             rpc.downgrade(DowngradeAction.CANCEL, "", Duration.ofSeconds(60));
         } catch (Failure e) {
             if (seen.answered().stream()

@@ -25,7 +25,7 @@ final class NewestRaftSnapshot {
     static long newest(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         String dataDir = MemberConnector.dataDir(host, connections);
         ScriptResult reply = host.run(Script.of(NEWEST, Duration.ofSeconds(15), new Value.Text(dataDir))
-                .having(Script.Impact.NONE));
+                .withImpact(Script.Impact.NONE));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.REFUSED, "the raft snapshots of etcd on " + host.name() + " cannot be listed")
                     .why(reply.err().strip())

@@ -33,7 +33,7 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
      * The etcd version whose log entries 3.7.0 to 3.7.3 cannot read. Enabling a downgrade to this version forces
      * every member to write a snapshot.
      */
-    private static final MinorVersion OLD = new MinorVersion(3, 5);
+    private static final MinorVersion AFFECTED_MINOR = new MinorVersion(3, 5);
 
     /**
      * The state of the cluster.
@@ -120,7 +120,7 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
         List<String> unresponsive =
                 state.cluster.unresponsive().stream().map(MemberReport::host).toList();
         List<String> others = state.cluster.answered().stream()
-                .filter(a -> !DowngradeProgress.is(a.status().version(), OLD.next()))
+                .filter(a -> !DowngradeProgress.is(a.status().version(), AFFECTED_MINOR.next()))
                 .map(MemberReport::host)
                 .toList();
         if (!unresponsive.isEmpty() || !others.isEmpty()) {
@@ -130,7 +130,7 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
                             + " 3.5. A raft snapshot would skip them, but members write one"
                             + " only while all run %s, and %s %s not"
                                     .formatted(
-                                            OLD.next(),
+                                            AFFECTED_MINOR.next(),
                                             String.join(
                                                     ", ",
                                                     Stream.concat(unresponsive.stream(), others.stream())
@@ -158,7 +158,7 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
                 host,
                 MemberAccessByHost.of(call, RaftSnapshotArguments::access),
                 call.args().timeout());
-        switching.enable(OLD);
+        switching.enable(AFFECTED_MINOR);
         switching.cancel();
         return ModuleCall.nothing();
     }

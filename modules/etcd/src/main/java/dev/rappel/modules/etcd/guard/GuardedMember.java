@@ -156,10 +156,10 @@ record GuardedMember(
     @Override
     public boolean isLeader(HostAccess host) throws InterruptedException {
         if (status.isEmpty() || host.isPlanning()) {
-            return status.filter(MemberStatus::leads).isPresent();
+            return status.filter(MemberStatus::isLeader).isPresent();
         }
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            return rpc.status().leads();
+            return rpc.status().isLeader();
         } catch (Failure unknown) {
             return false;
         }
@@ -178,7 +178,7 @@ record GuardedMember(
     public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.quorumTimeout());
         while (true) {
-            GuardVerdict verdict = judgeNow(host, situation);
+            GuardVerdict verdict = evaluateNow(host, situation);
             if (!(verdict instanceof GuardVerdict.Denied denied)
                     || denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
                     || situation.purpose() == Purpose.PLAN
@@ -194,10 +194,10 @@ record GuardedMember(
      * Queries the cluster and decides whether the member may be interrupted. Right before an interruption, also
      * records which peer connections work.
      */
-    private GuardVerdict judgeNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
+    private GuardVerdict evaluateNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
         ClusterState state = ClusterSurvey.of(host, connections);
         if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
-            return judge(host, situation, state);
+            return evaluate(host, situation, state);
         }
         Countdown fresh = new Countdown(MAX_STATE_AGE);
         PeerConnections before = PeerConnections.beforeRestart(host, connections, state);
@@ -211,10 +211,10 @@ record GuardedMember(
                     ModuleCall.nothing());
         }
         peers.set(before);
-        return judge(host, situation, fresh.isOver() ? ClusterSurvey.of(host, connections) : state);
+        return evaluate(host, situation, fresh.isOver() ? ClusterSurvey.of(host, connections) : state);
     }
 
-    private GuardVerdict judge(HostAccess host, Situation situation, ClusterState state)
+    private GuardVerdict evaluate(HostAccess host, Situation situation, ClusterState state)
             throws Failure, InterruptedException {
         Optional<MemberStatus> self = state.on(host.name()).map(MemberReport.Answered::status);
         if (self.filter(MemberStatus::learner).isPresent()) {
@@ -247,7 +247,7 @@ record GuardedMember(
                 .flatMap(other -> other instanceof GuardedMember member ? member.status().stream() : Stream.empty())
                 .map(MemberStatus::id)
                 .collect(Collectors.toSet());
-        GuardVerdict verdict = QuorumRules.judge(
+        GuardVerdict verdict = QuorumRules.evaluate(
                 state,
                 host.name(),
                 self.or(() -> status).map(MemberStatus::id),

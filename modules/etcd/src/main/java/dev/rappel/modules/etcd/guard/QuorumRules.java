@@ -29,7 +29,7 @@ final class QuorumRules {
      * @param stopped the members that will be down when this member is stopped
      * @param started the number of members that are down now but will have been started before this member is stopped
      */
-    static GuardVerdict judge(ClusterState state, String host, Optional<Long> self, Set<Long> stopped, int started) {
+    static GuardVerdict evaluate(ClusterState state, String host, Optional<Long> self, Set<Long> stopped, int started) {
         List<ListedMember> voters = state.voters();
         int needed = voters.size() / 2 + 1;
         List<String> healthy = new ArrayList<>();
@@ -75,7 +75,7 @@ final class QuorumRules {
                             + OVERRIDE,
                     seen);
         }
-        if (state.on(host).filter(answered -> answered.status().leads()).isPresent()) {
+        if (state.on(host).filter(answered -> answered.status().isLeader()).isPresent()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.LEADER,
                     host + " is the leader",

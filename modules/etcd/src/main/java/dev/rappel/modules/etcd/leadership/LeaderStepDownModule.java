@@ -55,12 +55,12 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
                 MemberStatus status = rpc.status();
-                int others = status.leads()
+                int others = status.isLeader()
                         ? (int) rpc.members().stream()
                                 .filter(m -> !m.learner() && m.id() != status.id())
                                 .count()
                         : 0;
-                return new State(status.leads(), others);
+                return new State(status.isLeader(), others);
             }
         });
     }

@@ -48,7 +48,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                         "transfer to another voter"
                                 + wanted.map(v -> ", preferably one already on " + v)
                                         .orElse(""))
-                .having(List.of(new Transfer(), Approval.FOLLOWS_ROLE));
+                .withEffects(List.of(new Transfer(), Approval.FOLLOWS_ROLE));
     }
 
     /** Whether the act is a leadership transfer. */
@@ -66,7 +66,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             ClusterState state = ClusterSurvey.of(host, connections);
             Optional<MemberReport.Answered> leader =
-                    state.on(host.name()).filter(s -> s.status().leads());
+                    state.on(host.name()).filter(s -> s.status().isLeader());
             if (leader.isEmpty()) {
                 return Optional.empty(); // leadership has already moved
             }
@@ -145,7 +145,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
      *     re-elected
      */
     static Progress progress(MemberStatus now, long term) {
-        if (now.leads()) {
+        if (now.isLeader()) {
             return now.raftTerm() > term ? Progress.BACK : Progress.GOING;
         }
         return now.leader() == 0 ? Progress.GOING : Progress.GONE;

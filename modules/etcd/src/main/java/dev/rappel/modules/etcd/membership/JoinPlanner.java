@@ -52,7 +52,7 @@ record JoinPlanner(
      * @throws Failure of kind REFUSED if the host cannot join
      */
     List<Act> acts() throws Failure, InterruptedException {
-        if (leaving.concern(host.name())) {
+        if (leaving.includesHost(host.name())) {
             return List.of();
         }
         DiscoveredMember newHost = discover(host);

@@ -31,7 +31,7 @@ sealed interface JoinStep extends Effect {
                             Act.Kind.CHANGE,
                             "downgrade",
                             "enabled → off: the downgrade cannot finish with two voters, and no member can join while it is enabled")
-                    .having(List.of(new CancelDowngrade()));
+                    .withEffects(List.of(new CancelDowngrade()));
         }
     }
 
@@ -44,7 +44,7 @@ sealed interface JoinStep extends Effect {
 
         static Act act(String name, List<String> peerUrls) {
             return Act.quiet(Act.Kind.CHANGE, CLUSTER, name + " added as a learner, at " + String.join(",", peerUrls))
-                    .having(List.of(new Add(peerUrls)));
+                    .withEffects(List.of(new Add(peerUrls)));
         }
     }
 
@@ -57,7 +57,7 @@ sealed interface JoinStep extends Effect {
             String script = ScriptFactory.text(JoinStep.class, "enable.sh");
             String[] arguments = Stream.concat(Stream.of(unit), files.stream()).toArray(String[]::new);
             return Act.quiet(Act.Kind.CHANGE, unit, "enabled and started", ScriptFactory.step(script, arguments))
-                    .having(List.of(new Start()));
+                    .withEffects(List.of(new Start()));
         }
     }
 
@@ -70,7 +70,7 @@ sealed interface JoinStep extends Effect {
 
         static Act act(String name, List<String> peerUrls) {
             return Act.quiet(Act.Kind.CHANGE, CLUSTER, name + " promoted to voter once it has caught up")
-                    .having(List.of(new Promote(peerUrls)));
+                    .withEffects(List.of(new Promote(peerUrls)));
         }
     }
 }

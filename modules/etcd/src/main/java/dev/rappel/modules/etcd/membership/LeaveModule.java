@@ -110,7 +110,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                         connections(call),
                         name -> call.on(name).address())
                 .resolve(call.args().names());
-        if (!leaving.concern(host.name())) {
+        if (!leaving.includesHost(host.name())) {
             return State.OTHER;
         }
         String unit = call.args().access().unit();
@@ -167,7 +167,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                 .count();
         long joining = cluster.unresponsive().stream()
                 .map(MemberReport::host)
-                .filter(h -> !leaving.concern(h))
+                .filter(h -> !leaving.includesHost(h))
                 .filter(h -> cluster.listed().stream().noneMatch(m -> m.name().equals(h)))
                 .count();
         return (int) (others + joining);
@@ -200,7 +200,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                             Optional.empty(),
                             true,
                             stopped ? List.of(systemctl("stop", state.unit)) : List.of())
-                    .having(List.of(new PlannedMemberRemoval(state.member.get().id()))));
+                    .withEffects(List.of(new PlannedMemberRemoval(state.member.get().id()))));
         }
         if (state.member.isPresent() || state.on || !state.held.isEmpty()) {
             String kept = state.held.stream()
@@ -224,7 +224,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     public GuardVerdict guard(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
-        GuardVerdict verdict = RestartGuard.forInterruption().ask(host, () -> ClusterQuery.at(host, connections));
+        GuardVerdict verdict = RestartGuard.forInterruption().evaluate(host, () -> ClusterQuery.at(host, connections));
         return verdict instanceof GuardVerdict.Denied denied && act.steps().isEmpty()
                 ? ofTwo(denied, ClusterQuery.at(host, connections), host.name())
                 : verdict;
@@ -248,7 +248,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         if (!spare) {
             return denied;
         }
-        return state.on(host).filter(a -> a.status().leads()).isPresent()
+        return state.on(host).filter(a -> a.status().isLeader()).isPresent()
                 ? new GuardVerdict.Denied(
                         GuardVerdict.Reason.LEADER,
                         host + " leads the cluster",

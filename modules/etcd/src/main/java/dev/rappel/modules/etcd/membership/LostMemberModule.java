@@ -99,7 +99,7 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                                                 "member " + MembersToRemove.names(List.of(m)),
                                                 "not serving on any host of this play; %d of %d other voters are serving"
                                                         .formatted(healthy, others))
-                                        .having(List.of(new PlannedMemberRemoval(m.id()))))
+                                        .withEffects(List.of(new PlannedMemberRemoval(m.id()))))
                                 .toList(),
                         NONE,
                         Set.of());

@@ -50,7 +50,7 @@ record MemberLocator(
         Set<String> stoppedHosts = new HashSet<>();
         for (HostAccess candidate : host.partitionHosts()) {
             if (unresponsive.contains(candidate.name())
-                    && !leaving.concern(candidate.name())
+                    && !leaving.includesHost(candidate.name())
                     && ranLeavingMember(candidate, leaving)) {
                 stoppedHosts.add(candidate.name());
             }

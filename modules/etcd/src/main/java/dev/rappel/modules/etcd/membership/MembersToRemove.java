@@ -95,7 +95,7 @@ record MembersToRemove(
     }
 
     /** Whether the host's member is to be removed, or has been removed already. */
-    boolean concern(String host) {
+    boolean includesHost(String host) {
         return on(host).isPresent()
                 || stoppedHosts.contains(host)
                 || (cluster.on(host).isEmpty() && names.contains(host));
@@ -126,7 +126,7 @@ record MembersToRemove(
     /** Returns the number of hosts in the play that will run a member afterwards. */
     long stayingHosts() {
         return cluster.reports().stream()
-                .filter(report -> !concern(report.host()))
+                .filter(report -> !includesHost(report.host()))
                 .count();
     }
 

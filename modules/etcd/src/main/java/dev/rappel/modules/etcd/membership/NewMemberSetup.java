@@ -272,7 +272,7 @@ final class NewMemberSetup {
                                         + source.name()
                                         + ", "
                                         + sourceOwnership.of(file.like()).describe())
-                        .having(List.of(new JoinStep.CopyFile(
+                        .withEffects(List.of(new JoinStep.CopyFile(
                                 source.name(), file.like(), path, sourceOwnership.of(file.like())))));
             }
         });
@@ -448,7 +448,7 @@ final class NewMemberSetup {
                         false,
                         List.of(put))
                 // The member list in it includes the hosts that join before this one.
-                .having(file.changed() ? List.of(Approval.CONTENT_KNOWN_LATER) : List.of());
+                .withEffects(file.changed() ? List.of(Approval.CONTENT_KNOWN_LATER) : List.of());
     }
 
     private Act copyBinary(DiscoveredMember.Binary binary) {
@@ -461,6 +461,6 @@ final class NewMemberSetup {
                                 + source.name()
                                 + ", "
                                 + permissions.describe())
-                .having(List.of(new JoinStep.CopyFile(source.name(), binary.path(), binary.path(), permissions)));
+                .withEffects(List.of(new JoinStep.CopyFile(source.name(), binary.path(), binary.path(), permissions)));
     }
 }

@@ -56,7 +56,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
         }
 
         /** Returns the minor versions whose release archives are still needed. */
-        private Stream<MinorVersion> way(VersionNumber target) {
+        private Stream<MinorVersion> remainingMinors(VersionNumber target) {
             MinorVersion end = MinorVersion.of(target);
             return Stream.iterate(to(target), minor -> minor.towards(end))
                     .limit(1 + Math.abs(end.minor() - to(target).minor()));
@@ -194,7 +194,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
     @Override
     public Change<State> diff(State state, ModuleCall<NextVersionArguments> call) {
         VersionNumber target = call.args().target();
-        List<String> missing = state.way(target)
+        List<String> missing = state.remainingMinors(target)
                 .filter(minor -> state.releases().of(minor, target).isEmpty())
                 .map(minor -> MinorVersion.of(target).equals(minor) ? target.written() : minor.toString())
                 .toList();
@@ -208,7 +208,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
         }
         List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
         problems.addAll(LaterSteps.ofReleases(
-                state.way(target)
+                state.remainingMinors(target)
                         .map(minor -> state.releases().of(minor, target).orElseThrow())
                         .toList(),
                 call.args().anyPatch()));
@@ -227,7 +227,7 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
                         + archive.file().getFileName()
                         + (state.from().equals(to) ? ", if a member runs a different patch release" : "");
         Act step = Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
-                .having(List.of(new Arrived(to, state.rollback() ? Set.of() : Set.of(archive.version()))));
+                .withEffects(List.of(new Arrived(to, state.rollback() ? Set.of() : Set.of(archive.version()))));
         return new Change.Some<>(
                 List.of(step),
                 state,

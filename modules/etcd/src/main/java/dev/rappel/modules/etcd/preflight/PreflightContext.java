@@ -122,7 +122,7 @@ record PreflightContext(
                     host.name(),
                     Optional.of(member),
                     Optional.empty(),
-                    PackagedBinary.answer(host.run(PackagedBinary.ask(member))),
+                    PackagedBinary.answer(host.run(PackagedBinary.query(member))),
                     files,
                     member.clock() - (before + took / 2),
                     took / 2);

@@ -52,7 +52,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         Optional.empty(),
                         true,
                         List.of(service("stop")))
-                .declaring(List.of(new Disruption(new Disruption.Unit(member.unit()), Disruption.Extent.OUTAGE)));
+                .withAddedEffects(List.of(new Disruption(new Disruption.Unit(member.unit()), Disruption.Extent.OUTAGE)));
     }
 
     Act replace() {

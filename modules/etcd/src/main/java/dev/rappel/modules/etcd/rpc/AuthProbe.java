@@ -16,7 +16,7 @@ final class AuthProbe {
 
     AuthStatus answer() throws InterruptedException {
         try {
-            Empty answer = connection.ask(
+            Empty answer = connection.invoke(
                     "report whether authentication is enabled",
                     MissingJetcdCalls.AUTH_STATUS,
                     EtcdClient.CALL_TIMEOUT,

@@ -56,19 +56,19 @@ public final class EtcdClient implements AutoCloseable {
     private final RpcFailureExplainer explainer;
     private final GrpcConnection connection;
     private final HttpConnection http;
-    private final boolean borrow;
+    private final boolean borrowed;
 
     private EtcdClient(
             Endpoint endpoint,
             RpcFailureExplainer explainer,
             GrpcConnection connection,
             HttpConnection http,
-            boolean lent) {
+            boolean borrowed) {
         this.endpoint = endpoint;
         this.explainer = explainer;
         this.connection = connection;
         this.http = http;
-        this.borrow = lent;
+        this.borrowed = borrowed;
     }
 
     /**
@@ -137,18 +137,18 @@ public final class EtcdClient implements AutoCloseable {
 
     private <A> A callKv(String asked, Duration deadline, Function<KVGrpc.KVBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return connection.ask(asked, KVGrpc::newBlockingStub, deadline, work);
+        return connection.invoke(asked, KVGrpc::newBlockingStub, deadline, work);
     }
 
     private <A> A callMaintenance(
             String asked, Duration deadline, Function<MaintenanceGrpc.MaintenanceBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return connection.ask(asked, MaintenanceGrpc::newBlockingStub, deadline, work);
+        return connection.invoke(asked, MaintenanceGrpc::newBlockingStub, deadline, work);
     }
 
     private <A> A callLease(String asked, Function<LeaseGrpc.LeaseBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return connection.ask(asked, LeaseGrpc::newBlockingStub, CALL_TIMEOUT, work);
+        return connection.invoke(asked, LeaseGrpc::newBlockingStub, CALL_TIMEOUT, work);
     }
 
     public MemberStatus status() throws Failure, InterruptedException {
@@ -196,7 +196,7 @@ public final class EtcdClient implements AutoCloseable {
                 .setUnknownFields(MissingJetcdCalls.linearizable())
                 .build();
         return connection
-                .ask("list the members", ClusterGrpc::newBlockingStub, deadline, stub -> stub.memberList(request))
+                .invoke("list the members", ClusterGrpc::newBlockingStub, deadline, stub -> stub.memberList(request))
                 .getMembersList()
                 .stream()
                 .map(m -> new ListedMember(
@@ -230,7 +230,7 @@ public final class EtcdClient implements AutoCloseable {
     /** Makes a membership call. It uses the longer timeout because the change must be committed by a quorum. */
     private <A> A callCluster(String asked, Function<ClusterGrpc.ClusterBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return connection.ask(asked, ClusterGrpc::newBlockingStub, FIRST_CALL_TIMEOUT, work);
+        return connection.invoke(asked, ClusterGrpc::newBlockingStub, FIRST_CALL_TIMEOUT, work);
     }
 
     /** Performs a linearizable read, which requires a quorum, and returns the current revision. */
@@ -384,7 +384,7 @@ public final class EtcdClient implements AutoCloseable {
             case ENABLE -> "enable the downgrade to " + target;
             case CANCEL -> "cancel the downgrade";
         };
-        var _ = connection.ask(
+        var _ = connection.invoke(
                 asked, MissingJetcdCalls.DOWNGRADE, deadline, MissingJetcdCalls.downgrade(action, target));
     }
 
@@ -428,7 +428,7 @@ public final class EtcdClient implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!borrow) {
+        if (!borrowed) {
             http.close();
             connection.close();
         }

@@ -216,7 +216,7 @@ final class GrpcConnection implements AutoCloseable {
      * @param stub creates the stub for a channel
      * @param work the call
      */
-    <S extends AbstractStub<S>, A> A ask(
+    <S extends AbstractStub<S>, A> A invoke(
             String action, Function<Channel, S> stub, Duration deadline, Function<S, A> work)
             throws Failure, InterruptedException {
         return call(action, () -> work.apply(withDeadline(stub.apply(channel), deadline)));
@@ -230,7 +230,7 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /** Makes a call for which jetcd has no stub. */
-    <Q, A> A ask(String action, MethodDescriptor<Q, A> method, Duration deadline, Q request)
+    <Q, A> A invoke(String action, MethodDescriptor<Q, A> method, Duration deadline, Q request)
             throws Failure, InterruptedException {
         return call(
                 action,

@@ -70,7 +70,7 @@ public record MemberStatus(
                 Optional.of(known));
     }
 
-    public boolean leads() {
+    public boolean isLeader() {
         return leader != 0 && leader == id;
     }
 

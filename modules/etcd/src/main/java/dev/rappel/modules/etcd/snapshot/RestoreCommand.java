@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** Builds the command that restores a snapshot, using the tools of the version that took it. */
 final class RestoreCommand {
-    private static final MinorVersion HAS_UTL = new MinorVersion(3, 5);
+    private static final MinorVersion FIRST_WITH_ETCDUTL = new MinorVersion(3, 5);
 
     /**
      * The first patch releases known to support {@code --bump-revision}. Only late 3.4 patches do;
@@ -28,7 +28,7 @@ final class RestoreCommand {
     static String of(String file, String server) {
         VersionNumber version = VersionNumber.parse(server).orElseThrow();
         MinorVersion minor = MinorVersion.of(version);
-        return (minor.compareTo(HAS_UTL) >= 0 ? "etcdutl" : "etcdctl")
+        return (minor.compareTo(FIRST_WITH_ETCDUTL) >= 0 ? "etcdutl" : "etcdctl")
                 + " snapshot restore "
                 + file
                 + " --name NAME --initial-cluster NAME=PEER_URL,…"

@@ -67,7 +67,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
      */
     private static final String SYNC = "sync -f \"$1/member/snap\" 2>/dev/null || sync";
 
-    private static final String FREE =
+    private static final String FREE_SPACE_SCRIPT =
             "df -Pk -- \"$1/member/snap\" 2>/dev/null | { read -r _; read -r _ _ _ free _; echo \"$free\"; }";
 
     /** The size of the next WAL segment, which etcd may preallocate during defragmentation. */
@@ -109,7 +109,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     private static OptionalLong free(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
         try {
             String dataDir = MemberConnector.dataDir(host, connections);
-            String output = host.run(ScriptFactory.reading(FREE, dataDir)).out().strip();
+            String output = host.run(ScriptFactory.reading(FREE_SPACE_SCRIPT, dataDir)).out().strip();
             return output.matches("[0-9]+") ? OptionalLong.of(Long.parseLong(output) * KIB) : OptionalLong.empty();
         } catch (Failure unknown) {
             return OptionalLong.empty();
@@ -132,7 +132,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                     Change.Lifted.BY_ACTS);
         }
         Act act = new Act(Act.Kind.INTERRUPT, "database", "defragment", Optional.empty(), true, List.of())
-                .declaring(List.of(
+                .withAddedEffects(List.of(
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
         return new Change.Some<>(List.of(act), state, Set.of("size", "unused"));
     }
@@ -140,7 +140,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<DefragArguments> call, Act act)
             throws Failure, InterruptedException {
-        return RestartGuard.forInterruption().ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
+        return RestartGuard.forInterruption().evaluate(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
     }
 
     @Override

@@ -31,7 +31,7 @@ record ElectionTimers(long heartbeat, long election) {
      * Whether these timers suit a network with the given round-trip time. The heartbeat interval must be 0.5 to 1.5
      * round trips (or the default, if that is longer), and the election timeout must be at least ten round trips.
      */
-    boolean suit(double roundTrip) {
+    boolean isSuitableFor(double roundTrip) {
         return valid()
                 && heartbeat >= roundTrip / 2
                 && heartbeat <= Math.max((double) DEFAULTS.heartbeat, roundTrip * 1.5)

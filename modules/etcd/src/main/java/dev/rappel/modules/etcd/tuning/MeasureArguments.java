@@ -51,6 +51,6 @@ public record MeasureArguments(
             return wanted(heartbeat, election);
         }
         boolean same = now.stream().distinct().count() == 1;
-        return same && now.getFirst().suit(roundTrip) ? now.getFirst() : ElectionTimers.of(roundTrip);
+        return same && now.getFirst().isSuitableFor(roundTrip) ? now.getFirst() : ElectionTimers.of(roundTrip);
     }
 }

@@ -46,7 +46,7 @@ final class DownTo34Test {
             assertThat(leader).isEqualTo("h1");
         }
         for (String host : Trace34.HOSTS) {
-            GuardVerdict verdict = QuorumGuard.judge(state, host);
+            GuardVerdict verdict = QuorumGuard.evaluate(state, host);
             if (host.equals(leader)) {
                 assertThat(verdict)
                         .isInstanceOfSatisfying(
@@ -61,9 +61,9 @@ final class DownTo34Test {
     @Test
     void while_one_is_down_only_that_one_may_be_touched() {
         ClusterState state = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
-        assertThat(QuorumGuard.judge(state, "h1")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.evaluate(state, "h1")).isInstanceOf(GuardVerdict.Allowed.class);
         for (String host : List.of("h2", "h3")) {
-            assertThat(QuorumGuard.judge(state, host))
+            assertThat(QuorumGuard.evaluate(state, host))
                     .isInstanceOfSatisfying(
                             GuardVerdict.Denied.class, d -> assertThat(d.why()).endsWith("needed; unhealthy: h1"));
         }
@@ -81,6 +81,6 @@ final class DownTo34Test {
         MemberStatus first =
                 Trace34.at(Moment.FINISHED).cluster().on("h1").orElseThrow().status();
         assertThat(MemberStatus.hex(first.id())).isEqualTo("8b1cf3e9498a1b00");
-        assertThat(first.leads()).isTrue();
+        assertThat(first.isLeader()).isTrue();
     }
 }

@@ -19,12 +19,12 @@ final class QuorumGuardTest {
 
     @Test
     void a_follower_of_three_healthy_members_may_stop() {
-        assertThat(QuorumGuard.judge(cluster(3, 1), "h2")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.evaluate(cluster(3, 1), "h2")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
     void no_member_may_stop_while_another_is_down() {
-        GuardVerdict verdict = QuorumGuard.judge(without(cluster(3, 1), "h3"), "h2");
+        GuardVerdict verdict = QuorumGuard.evaluate(without(cluster(3, 1), "h3"), "h2");
         assertThat(verdict).isInstanceOfSatisfying(GuardVerdict.Denied.class, denied -> {
             assertThat(denied.why()).contains("h3", "1 of 3 voters", "2 are needed");
             assertThat(denied.help()).contains("h3");
@@ -33,7 +33,7 @@ final class QuorumGuardTest {
 
     @Test
     void a_member_that_is_already_down_may_stop() {
-        assertThat(QuorumGuard.judge(without(cluster(3, 1), "h3"), "h3")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.evaluate(without(cluster(3, 1), "h3"), "h3")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
@@ -47,7 +47,7 @@ final class QuorumGuardTest {
 
     @Test
     void the_leader_transfers_leadership_first() {
-        assertThat(QuorumGuard.judge(cluster(3, 1), "h1"))
+        assertThat(QuorumGuard.evaluate(cluster(3, 1), "h1"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.why()).isEqualTo("h1 is the leader"));
@@ -108,7 +108,7 @@ final class QuorumGuardTest {
                 List.of(),
                 List.of(),
                 Optional.empty()));
-        assertThat(QuorumGuard.judge(new ClusterState(both, Map.of()), third.host()))
+        assertThat(QuorumGuard.evaluate(new ClusterState(both, Map.of()), third.host()))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.why()).contains("several clusters"));
@@ -116,12 +116,12 @@ final class QuorumGuardTest {
 
     @Test
     void the_only_member_can_be_stopped_because_nobody_else_can_answer_for_it() {
-        assertThat(QuorumGuard.judge(cluster(1, 1), "h1")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.evaluate(cluster(1, 1), "h1")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
     void one_of_two_cannot_be_spared() {
-        assertThat(QuorumGuard.judge(cluster(2, 1), "h2")).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(QuorumGuard.evaluate(cluster(2, 1), "h2")).isInstanceOf(GuardVerdict.Denied.class);
     }
 
     @Test
@@ -129,7 +129,7 @@ final class QuorumGuardTest {
         ClusterState five = cluster(5, 1);
         List<MemberReport> seen = new ArrayList<>(five.reports());
         seen.set(4, unread((MemberReport.Answered) seen.get(4), MemberReason.TIMEOUT, "no answer in time"));
-        assertThat(QuorumGuard.judge(new ClusterState(seen, Map.of()), "h2"))
+        assertThat(QuorumGuard.evaluate(new ClusterState(seen, Map.of()), "h2"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.why()).contains("h5"));
@@ -138,11 +138,11 @@ final class QuorumGuardTest {
     /** Three of five would be a quorum, and the next failure its end. */
     @Test
     void of_five_none_is_stopped_while_one_is_lost_until_that_one_is_taken_out() {
-        assertThat(QuorumGuard.judge(without(cluster(5, 1), "h5"), "h2"))
+        assertThat(QuorumGuard.evaluate(without(cluster(5, 1), "h5"), "h2"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.help()).contains("-e etcd_remove=NAME"));
-        assertThat(QuorumGuard.judge(cluster(4, 1), "h2")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.evaluate(cluster(4, 1), "h2")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
@@ -155,13 +155,13 @@ final class QuorumGuardTest {
                         .<MemberReport>map(s -> withList((MemberReport.Answered) s, listed))
                         .toList(),
                 Map.of());
-        assertThat(QuorumGuard.judge(state, "h3")).isInstanceOf(GuardVerdict.Allowed.class);
-        assertThat(QuorumGuard.judge(state, "h2")).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(QuorumGuard.evaluate(state, "h3")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.evaluate(state, "h2")).isInstanceOf(GuardVerdict.Denied.class);
     }
 
     @Test
     void no_member_may_stop_without_a_member_list() {
-        assertThat(QuorumGuard.judge(
+        assertThat(QuorumGuard.evaluate(
                         new ClusterState(
                                 List.of(new MemberReport.Unresponsive("h1", MemberReason.CONNECTION_REFUSED, "refused", "")),
                                 Map.of()),
@@ -206,7 +206,7 @@ final class QuorumGuardTest {
     void nobody_is_stopped_while_the_data_of_one_is_damaged() {
         ClusterState state =
                 new ClusterState(Otherwise.alarmed(cluster(3, 1), new MemberAlarm(3, MemberAlarm.CORRUPT)), Map.of());
-        assertThat(QuorumGuard.judge(state, "h2"))
+        assertThat(QuorumGuard.evaluate(state, "h2"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.why()).isEqualTo("h3: alarm CORRUPT"));

@@ -83,14 +83,14 @@ final class QuorumRulesTest {
     void a_quorum_of_healthy_voters_must_remain(int voters, int healthy, int stopped, int started, String expected) {
         Set<Long> stoppedIds = LongStream.range(2, 2L + stopped).boxed().collect(Collectors.toSet());
 
-        assertThat(outcome(QuorumRules.judge(cluster(voters, healthy), "h1", Optional.of(1L), stoppedIds, started)))
+        assertThat(outcome(QuorumRules.evaluate(cluster(voters, healthy), "h1", Optional.of(1L), stoppedIds, started)))
                 .isEqualTo(expected);
     }
 
     @Test
     void the_leader_transfers_leadership_first() {
         GuardVerdict.Denied verdict =
-                (GuardVerdict.Denied) QuorumRules.judge(cluster(3, 3), "h2", Optional.of(2L), Set.of(), 0);
+                (GuardVerdict.Denied) QuorumRules.evaluate(cluster(3, 3), "h2", Optional.of(2L), Set.of(), 0);
 
         assertThat(verdict.reason()).isEqualTo(GuardVerdict.Reason.LEADER);
         assertThat(verdict.remedy()).get().matches(LeadershipTransfer::is);
@@ -98,7 +98,7 @@ final class QuorumRulesTest {
 
     @Test
     void a_member_that_does_not_answer_may_be_restarted_beside_a_quorum() {
-        assertThat(outcome(QuorumRules.judge(cluster(3, 2), "h3", Optional.empty(), Set.of(), 0)))
+        assertThat(outcome(QuorumRules.evaluate(cluster(3, 2), "h3", Optional.empty(), Set.of(), 0)))
                 .isEqualTo("allowed");
     }
 

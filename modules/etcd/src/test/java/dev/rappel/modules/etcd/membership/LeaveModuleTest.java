@@ -69,7 +69,7 @@ final class LeaveModuleTest {
     }
 
     private static GuardVerdict verdict(ClusterState cluster, String host) {
-        return LeaveModule.ofTwo((GuardVerdict.Denied) QuorumGuard.judge(cluster, host), cluster, host);
+        return LeaveModule.ofTwo((GuardVerdict.Denied) QuorumGuard.evaluate(cluster, host), cluster, host);
     }
 
     private Change<LeaveModule.State> change(int voters) {

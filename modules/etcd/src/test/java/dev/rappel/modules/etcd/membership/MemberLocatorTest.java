@@ -15,8 +15,8 @@ final class MemberLocatorTest {
         for (int listed : List.of(3, 2)) {
             MembersToRemove leaving = resolve(
                     new FakeCluster(3, listed, 2).withStopped(3, NAMED, "").withStopped(4, NAMED, ""), "m3");
-            assertThat(leaving.concern("h3")).isTrue();
-            assertThat(leaving.concern("h4")).isFalse();
+            assertThat(leaving.includesHost("h3")).isTrue();
+            assertThat(leaving.includesHost("h4")).isFalse();
             assertThat(leaving.stayingHosts()).isEqualTo(3);
         }
     }
@@ -31,10 +31,10 @@ final class MemberLocatorTest {
     @Test
     void a_removed_member_is_matched_by_its_data_or_else_by_its_name() throws Exception {
         assertThat(resolve(new FakeCluster(3, 2, 2).withStopped(9, NAMED, "data - 0 20480 - /data"), "m3")
-                        .concern("h9"))
+                        .includesHost("h9"))
                 .isTrue();
         assertThat(resolve(new FakeCluster(0, 2, 2).withStopped(9, NAMED, ""), "m3")
-                        .concern("h9"))
+                        .includesHost("h9"))
                 .isTrue();
     }
 

@@ -57,8 +57,8 @@ final class ElectionTimersTest {
 
     @Test
     void usual_timers_suit_a_local_network_and_no_ocean() {
-        assertThat(ElectionTimers.DEFAULTS.suit(0.4)).isTrue();
-        assertThat(ElectionTimers.DEFAULTS.suit(350)).isFalse();
+        assertThat(ElectionTimers.DEFAULTS.isSuitableFor(0.4)).isTrue();
+        assertThat(ElectionTimers.DEFAULTS.isSuitableFor(350)).isFalse();
         assertThat(ElectionTimers.of(350)).isEqualTo(new ElectionTimers(400, 4000));
         assertThat(ElectionTimers.of(0.4)).isEqualTo(ElectionTimers.DEFAULTS);
         assertThat(ElectionTimers.of(90_000).valid()).isTrue();
@@ -66,7 +66,7 @@ final class ElectionTimersTest {
                 .isEqualTo(ElectionTimers.describeRoundTrip(148))
                 .isEqualTo("round trips between members take 100 to 150 ms");
         for (double roundTrip = 0.1; roundTrip <= 5000; roundTrip++) {
-            assertThat(ElectionTimers.of(roundTrip).suit(roundTrip))
+            assertThat(ElectionTimers.of(roundTrip).isSuitableFor(roundTrip))
                     .as("%s", roundTrip)
                     .isTrue();
         }

@@ -76,7 +76,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     @Override
     public ObservationMethod<BinaryState> observe(ModuleCall<BinaryArguments> call) {
         String unit = call.args().unit();
-        return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> {
+        return new ObservationMethod.Scripted<>(discovery.query(unit), reply -> {
             DiscoveredMember member = discovery.answer(unit, reply);
             Optional<BinaryState> before = call.args().back() ? before(member, call) : Optional.empty();
             return before.isPresent() ? before.get() : binaries(member).wanted(member, call);
@@ -135,7 +135,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         }
         List<Act> acts = new ArrayList<>();
         if (mustStage) {
-            acts.add(binaries(state.member()).stage(state, call).having(List.of(new Staged(state.version()))));
+            acts.add(binaries(state.member()).stage(state, call).withEffects(List.of(new Staged(state.version()))));
         }
         if (!stage) {
             for (String name : state.outdated()) {

@@ -118,7 +118,7 @@ final class BinaryReplacement implements VersionReplacement {
         String difference = before + " → " + state.version();
         Map<String, String> versions =
                 Map.of("from", old.version().map(VersionNumber::written).orElse(""), "to", state.version());
-        Optional<VersionLink> turned = turned(old, state.version());
+        Optional<VersionLink> turned = switchedLink(old, state.version());
         if (turned.isPresent()) {
             VersionLink link = turned.get();
             Step place =
@@ -133,25 +133,25 @@ final class BinaryReplacement implements VersionReplacement {
                             place,
                             switchLink(link))
                     : Act.quiet(Act.Kind.CHANGE, old.path(), difference + " in " + link.target(), place);
-            return act.detailing(versions);
+            return act.withDetails(versions);
         }
         return Act.quiet(
                         Act.Kind.CHANGE,
                         old.path(),
                         difference + (name.equals("etcd") ? namingWarning(state, before) : ""),
                         MemberScripts.run("activate.sh", TIMEOUT, old.path(), source, kept(old)))
-                .detailing(versions);
+                .withDetails(versions);
     }
 
     @Override
     public Binary installed(Binary old, String sha256, String version) {
-        return new Binary(old.path(), sha256, VersionNumber.parse(version), old.kept(), turned(old, version));
+        return new Binary(old.path(), sha256, VersionNumber.parse(version), old.kept(), switchedLink(old, version));
     }
 
     @Override
     public List<Step> putBack(BinaryState before, Binary old) {
         String stays = old.version().filter(old.kept()::contains).isPresent() ? "stays" : "";
-        Optional<VersionLink> turned = turned(old, before.version());
+        Optional<VersionLink> turned = switchedLink(old, before.version());
         return turned.isPresent()
                 ? List.of(
                         switchLink(old.link().orElseThrow()),
@@ -169,7 +169,7 @@ final class BinaryReplacement implements VersionReplacement {
      * Returns the symlink that selects the binary's version, as it will be after the installation; empty if there is
      * no such link, or if the binary is replaced by another build of the same version.
      */
-    private static Optional<VersionLink> turned(Binary old, String version) {
+    private static Optional<VersionLink> switchedLink(Binary old, String version) {
         return old.link()
                 .flatMap(link -> old.version()
                         .map(v -> link.retargeted(v.written(), version))

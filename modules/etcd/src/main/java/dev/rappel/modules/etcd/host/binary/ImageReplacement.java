@@ -82,7 +82,7 @@ final class ImageReplacement implements VersionReplacement {
                         installed(member),
                         "→ " + image + " in " + member.property("Manifest"),
                         write(member, image).toArray(Step[]::new))
-                .detailing(Map.of("image", image));
+                .withDetails(Map.of("image", image));
     }
 
     /**

@@ -56,7 +56,7 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
                         path,
                         version + ", needed to restore snapshots; same mode, owner and group as " + etcd,
                         MemberScripts.run("add-binary.sh", TIMEOUT, path, staged, etcd))
-                .detailing(Map.of("to", version));
+                .withDetails(Map.of("to", version));
     }
 
     Binary installed() {

@@ -194,7 +194,7 @@ public record DiscoveredMember(
             this(path, sha256, version, kept, Optional.empty());
         }
 
-        Binary behind(VersionLink found) {
+        Binary withVersionLink(VersionLink found) {
             return new Binary(path, sha256, version, kept, Optional.of(found));
         }
 
@@ -255,7 +255,7 @@ public record DiscoveredMember(
     }
 
     /** Returns the etcd instances on the host that run outside the unit. */
-    public OtherEtcdInstances elsewhere() {
+    public OtherEtcdInstances otherInstances() {
         return OtherEtcdInstances.parse(property(ELSEWHERE));
     }
 

@@ -51,16 +51,16 @@ public final class MemberDiscovery {
      *
      * @param unit the unit name, with or without {@code .service}
      */
-    public Script ask(String unit) {
-        return ask(unit, MAX_RESULT_AGE);
+    public Script query(String unit) {
+        return query(unit, MAX_RESULT_AGE);
     }
 
-    /** Like {@link #ask}, but never reuses a result. Used right before a change. */
+    /** Like {@link #query}, but never reuses a result. Used right before a change. */
     public Script askNow(String unit) {
-        return ask(unit, Duration.ZERO);
+        return query(unit, Duration.ZERO);
     }
 
-    private Script ask(String unit, Duration age) {
+    private Script query(String unit, Duration age) {
         return Script.of(
                         DependentUnits.SCRIPT
                                 + EtcdProcessScript.SCRIPT
@@ -70,7 +70,7 @@ public final class MemberDiscovery {
                         TIMEOUT,
                         new Value.Text(fullName(unit)),
                         new Value.Text(digests.text()))
-                .having(new Script.Impact.Shared("etcd as " + fullName(unit), age));
+                .withImpact(new Script.Impact.Shared("etcd as " + fullName(unit), age));
     }
 
     /** Appends {@code .service} to a unit name that lacks it. */
@@ -85,10 +85,10 @@ public final class MemberDiscovery {
 
     /** Runs discovery on a host. */
     public DiscoveredMember on(HostAccess host, String unit) throws Failure, InterruptedException {
-        return answer(unit, host.run(ask(unit)));
+        return answer(unit, host.run(query(unit)));
     }
 
-    /** Parses the result of {@link #ask}. */
+    /** Parses the result of {@link #query}. */
     public DiscoveredMember answer(String unit, ScriptResult reply) throws Failure {
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot inspect the member")
@@ -195,7 +195,7 @@ public final class MemberDiscovery {
                 }
                 case "turn" -> {
                     String[] part = rest.split(" ", 3);
-                    binaries.computeIfPresent(part[0], (_, p) -> p.behind(new VersionLink(part[1], part[2])));
+                    binaries.computeIfPresent(part[0], (_, p) -> p.withVersionLink(new VersionLink(part[1], part[2])));
                 }
                 case "data" -> data.add(rest.split(" ", 5));
                 case "room" -> freeBytes.putAll(space(rest));

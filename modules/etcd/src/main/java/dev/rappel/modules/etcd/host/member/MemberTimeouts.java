@@ -43,7 +43,7 @@ public record MemberTimeouts(Duration stop, Duration start) {
      * Returns the timeout for a script that stops the member, starts it, and stops it again on
      * failure.
      */
-    Duration together() {
+    Duration total() {
         return stop.multipliedBy(2).plus(start);
     }
 }

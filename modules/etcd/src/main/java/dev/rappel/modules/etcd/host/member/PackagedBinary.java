@@ -18,16 +18,16 @@ public record PackagedBinary(String path, String name, boolean held, String mana
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Returns a script that finds the packages that own a member's binaries. */
-    public static Script ask(DiscoveredMember member) {
+    public static Script query(DiscoveredMember member) {
         Value[] paths = member.binaries().values().stream()
                 .map(DiscoveredMember.Binary::path)
                 .sorted()
                 .map(Value.Text::new)
                 .toArray(Value[]::new);
-        return Script.of(MemberDiscovery.text("packages.sh"), TIMEOUT, paths).having(Script.Impact.NONE);
+        return Script.of(MemberDiscovery.text("packages.sh"), TIMEOUT, paths).withImpact(Script.Impact.NONE);
     }
 
-    /** Parses the result of {@link #ask}. A failed query yields no packages. */
+    /** Parses the result of {@link #query}. A failed query yields no packages. */
     public static List<PackagedBinary> answer(ScriptResult reply) {
         return reply.out()
                 .lines()

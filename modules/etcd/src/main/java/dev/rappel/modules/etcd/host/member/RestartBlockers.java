@@ -98,7 +98,7 @@ public final class RestartBlockers {
             throws Failure, InterruptedException {
         Value[] arguments = ScriptFactory.values(Stream.concat(Stream.of(binary), flags.stream()));
         ScriptResult reply = host.run(
-                Script.of(MemberDiscovery.text("oracle.sh"), TIMEOUT, arguments).having(Script.Impact.NONE));
+                Script.of(MemberDiscovery.text("oracle.sh"), TIMEOUT, arguments).withImpact(Script.Impact.NONE));
         return reply.ok() ? Optional.empty() : reply.lines().stream().findFirst();
     }
 

@@ -56,7 +56,7 @@ public final class StaticPod implements Supervisor {
     public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
         return MemberScripts.pod(
                 "pod-start.sh",
-                timeouts.together().plus(MARGIN),
+                timeouts.total().plus(MARGIN),
                 member.unit(),
                 Long.toString(Math.max(1, timeouts.start().toSeconds())));
     }

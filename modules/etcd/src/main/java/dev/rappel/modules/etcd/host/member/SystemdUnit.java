@@ -51,7 +51,7 @@ public final class SystemdUnit implements Supervisor {
 
     private static Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
         return MemberScripts.start(
-                timeouts.together().plus(MARGIN),
+                timeouts.total().plus(MARGIN),
                 member.unit(),
                 seconds(timeouts.start()),
                 action,

@@ -124,7 +124,7 @@ public final class UnreadableWalEntries {
                         new Value.Text(walDirectory),
                         new Value.Text(request),
                         new Value.Text("%016x".formatted(snapshot)))
-                .having(Script.Impact.NONE);
+                .withImpact(Script.Impact.NONE);
         ScriptResult reply = host.run(last);
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.REFUSED, "the etcd WAL on " + host.name() + " cannot be read")

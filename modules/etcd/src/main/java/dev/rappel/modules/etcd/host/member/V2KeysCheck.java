@@ -89,7 +89,7 @@ public final class V2KeysCheck {
             return false;
         }
         String newest = data.get().path() + "/member/snap/" + data.get().snapshot();
-        Script search = Script.of(IN_SNAPSHOT, TIMEOUT, new Value.Text(newest)).having(Script.Impact.NONE);
+        Script search = Script.of(IN_SNAPSHOT, TIMEOUT, new Value.Text(newest)).withImpact(Script.Impact.NONE);
         return !host.run(search).out().isBlank();
     }
 }

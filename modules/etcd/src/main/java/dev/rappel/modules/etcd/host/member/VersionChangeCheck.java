@@ -92,13 +92,13 @@ public final class VersionChangeCheck {
 
     /** Reports that the unit does not exist, and how etcd runs on the host instead. */
     public static HostProblem noUnit(DiscoveredMember member) {
-        OtherEtcdInstances other = member.elsewhere();
+        OtherEtcdInstances other = member.otherInstances();
         return new HostProblem(other.why(member.unit(), false), other.help());
     }
 
     /** Reports that the unit starts no etcd binary that could be replaced. */
     public static HostProblem missingBinary(DiscoveredMember member) {
-        OtherEtcdInstances other = member.elsewhere();
+        OtherEtcdInstances other = member.otherInstances();
         return member.property(DiscoveredMember.ELSEWHERE).isEmpty()
                 ? new HostProblem(
                         member.unit() + " does not start an etcd binary installed on this host",

@@ -72,7 +72,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
     @Override
     public ObservationMethod<DiscoveredMember> observe(ModuleCall<ConfigTranslationArguments> call) {
         String unit = call.args().unit();
-        return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> discovery.answer(unit, reply));
+        return new ObservationMethod.Scripted<>(discovery.query(unit), reply -> discovery.answer(unit, reply));
     }
 
     /**

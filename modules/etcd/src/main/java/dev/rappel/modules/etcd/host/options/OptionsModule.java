@@ -184,7 +184,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
                 translation));
         for (FileChange file : translation.files()) {
             acts.add(ConfigFileInstaller.write(member, translation, file, List.of())
-                    .having(List.of(new OptionsWritten(predicted))));
+                    .withEffects(List.of(new OptionsWritten(predicted))));
         }
         return new Change.Some<>(acts, state.with(predicted), Set.of());
     }

@@ -212,7 +212,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
         boolean runs = state.started() || member.process().isPresent();
         if (!runs && member.property("ActiveState").equals("active")) {
-            OtherEtcdInstances other = member.elsewhere();
+            OtherEtcdInstances other = member.otherInstances();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
         Disruption.Target target = member.supervisor().target(member);
@@ -226,7 +226,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                 .start(
                                         member,
                                         MemberTimeouts.of(member, call.args().deadline()))))
-                .having(List.of(
+                .withEffects(List.of(
                         new PlannedMemberStart(
                                 member.supervisor(),
                                 member.installed(),
@@ -476,7 +476,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     public GuardVerdict guard(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         return RestartGuard.of(call.args(), PlannedMemberStart.of(act).next())
-                .ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
+                .evaluate(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     @Override
     public ObservationMethod<State> observe(ModuleCall<MemberStopArguments> call) {
         String unit = call.args().access().unit();
-        return new ObservationMethod.Scripted<>(discovery.ask(unit), reply -> state(discovery.answer(unit, reply)));
+        return new ObservationMethod.Scripted<>(discovery.query(unit), reply -> state(discovery.answer(unit, reply)));
     }
 
     static State state(DiscoveredMember member) {
@@ -114,18 +114,18 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
             return new Change.None<>();
         }
         if (member.process().isEmpty() && member.property("ActiveState").equals("active")) {
-            OtherEtcdInstances other = member.elsewhere();
+            OtherEtcdInstances other = member.otherInstances();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
         Act act = Act.quiet(
                         Act.Kind.INTERRUPT, member.unit(), "stop" + MemberRestartModule.dependents(member), stop.get())
                 // The script's parameters describe the process, which may not run yet in
                 // the plan.
-                .detailing(Map.of("action", "stop"))
-                .declaring(List.of(
+                .withDetails(Map.of("action", "stop"))
+                .withAddedEffects(List.of(
                         new Disruption(member.supervisor().target(member), Disruption.Extent.LASTING),
                         new PlannedUnitState(member.unit(), false)))
-                .declaring(
+                .withAddedEffects(
                         member
                                 .process()
                                 .map(process -> new StoppedProcess(process, member.property("InvocationID")))

@@ -38,7 +38,7 @@ public final class OutageRestart {
                         Optional.empty(),
                         true,
                         List.of(member.supervisor().start(member, MemberTimeouts.of(member, deadline))))
-                .having(List.of(
+                .withEffects(List.of(
                         new Disruption(member.supervisor().target(member), Disruption.Extent.OUTAGE),
                         new PlannedUnitState(member.unit(), true)));
     }

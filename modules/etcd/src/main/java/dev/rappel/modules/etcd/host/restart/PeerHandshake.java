@@ -62,7 +62,7 @@ public record PeerHandshake(List<X509Certificate> chain, PrivateKey key, List<X5
     }
 
     /** Returns a copy that trusts these CAs. */
-    PeerHandshake trusting(List<X509Certificate> caCertificates) {
+    PeerHandshake withTrustedCas(List<X509Certificate> caCertificates) {
         return new PeerHandshake(chain, key, caCertificates);
     }
 

@@ -54,11 +54,11 @@ public record RestartGuard(
         return new RestartGuard(DEFAULT_QUORUM_TIMEOUT, Optional.empty(), _ -> true);
     }
 
-    public GuardVerdict ask(HostAccess host, ClusterProbe probe) throws Failure, InterruptedException {
+    public GuardVerdict evaluate(HostAccess host, ClusterProbe probe) throws Failure, InterruptedException {
         Countdown countdown = new Countdown(quorumTimeout);
         while (true) {
             ClusterState state = probe.now();
-            GuardVerdict verdict = QuorumGuard.judge(state, host.name());
+            GuardVerdict verdict = QuorumGuard.evaluate(state, host.name());
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
                 return blocker(state, host.name()).orElse(verdict);
             } else if (QuorumGuard.needsLeadershipTransfer(state, host.name())) {

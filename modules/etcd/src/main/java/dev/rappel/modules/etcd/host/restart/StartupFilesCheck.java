@@ -75,7 +75,7 @@ public final class StartupFilesCheck {
         }
         List<X509Certificate> trusted = files.validCas();
         if (own.isPresent() && files.found.isEmpty()) {
-            files.checkHandshakes(own.get().trusting(trusted), connections);
+            files.checkHandshakes(own.get().withTrustedCas(trusted), connections);
         }
         return List.copyOf(files.found);
     }
@@ -92,7 +92,7 @@ public final class StartupFilesCheck {
             return;
         }
         Script script = Script.of(MemberDiscovery.text("closed.sh"), TIMEOUT, arguments.toArray(Value[]::new))
-                .having(Script.Impact.NONE);
+                .withImpact(Script.Impact.NONE);
         host.run(script)
                 .out()
                 .lines()

@@ -63,7 +63,7 @@ public final class StartupPlacesCheck {
                     arguments.add(new Value.Text(url.group(2)));
                 });
         Script script = Script.of(MemberDiscovery.text("places.sh"), TIMEOUT, arguments.toArray(Value[]::new))
-                .having(Script.Impact.NONE);
+                .withImpact(Script.Impact.NONE);
         return host.run(script)
                 .out()
                 .lines()

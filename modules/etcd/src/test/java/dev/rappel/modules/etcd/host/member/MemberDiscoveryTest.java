@@ -281,7 +281,7 @@ final class MemberDiscoveryTest {
             // The program is a shell here, which does not say that it is etcd 3.7.1.
             String key = "stat -L -c \"$(cat /etc/machine-id):%d:%i:%s:%.9Y\" " + version + "/etcd";
             digests.put(host.run(Script.of(key, SOON)).out().strip(), "00", "3.7.1");
-            DiscoveredMember member = discovery.answer("etcd", host.run(discovery.ask("etcd")));
+            DiscoveredMember member = discovery.answer("etcd", host.run(discovery.query("etcd")));
             assertThat(member.binaries().get("etcd"))
                     .extracting(DiscoveredMember.Binary::link)
                     .isEqualTo(Optional.of(

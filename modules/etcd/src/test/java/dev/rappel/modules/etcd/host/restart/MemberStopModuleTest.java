@@ -68,7 +68,7 @@ final class MemberStopModuleTest {
     @Test
     void a_planned_start_by_any_module_is_predicted() {
         Act started = Act.quiet(Act.Kind.CHANGE, "etcd.service", "start")
-                .declaring(List.of(new PlannedUnitState("etcd.service", true)));
+                .withAddedEffects(List.of(new PlannedUnitState("etcd.service", true)));
         assertThat(planStart(RUNNING.stopped(), started)).isInstanceOf(Change.None.class);
         assertThat(planStop(RUNNING.stopped(), started)).isInstanceOf(Change.Some.class);
     }

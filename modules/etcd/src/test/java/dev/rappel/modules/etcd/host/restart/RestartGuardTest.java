@@ -50,7 +50,7 @@ final class RestartGuardTest {
         MemberRestartArguments args = new MemberRestartArguments(
                 Optional.empty(), false, false, Optional.of(quorumTimeout), alarms, MemberAccess.DEFAULTS);
         Iterator<ClusterState> looks = List.of(seen).iterator();
-        return RestartGuard.of(args, Optional.empty()).ask(second, looks::next);
+        return RestartGuard.of(args, Optional.empty()).evaluate(second, looks::next);
     }
 
     @Test

@@ -178,7 +178,7 @@ final class StartupFilesCheckTest {
         Files.writeString(unit, "[Service]\nExecStart=" + directory + "/bin/etcd" + flags + "\n");
         host.reportProgress("LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + directory);
         MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
-        DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.ask("etcd")));
+        DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.query("etcd")));
         DiscoveredMember member = shown.withBinaries(
                 Map.of(
                         "etcd",
