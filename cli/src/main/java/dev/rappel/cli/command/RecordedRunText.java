@@ -40,7 +40,8 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             lines.addAll(new RunSummaryText(style, Set.of()).hosts(run.hosts()));
             lines.add("");
             run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
-            lines.add(style.paint(TextStyle.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
+            lines.add(
+                    style.paint(TextStyle.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
         } else {
             lines.addAll(new RunSummaryText(style, Set.of()).lines(run.summary(zone)));
         }

@@ -50,7 +50,8 @@ public final class RunExecution {
         List<PlanRunner> running = new CopyOnWriteArrayList<>();
         Optional<LiveRunView> live = output.json()
                 ? Optional.empty()
-                : LiveRunView.open(OutputCapabilities.out(secrets), verbose, () -> backgroundStatus(running), plainListener());
+                : LiveRunView.open(
+                        OutputCapabilities.out(secrets), verbose, () -> backgroundStatus(running), plainListener());
         try (DebugLog _ = DebugLog.open(directory.resolve("debug.log"), secrets);
                 Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
             PlanRunner runner = runner(made, directory, journal, live);

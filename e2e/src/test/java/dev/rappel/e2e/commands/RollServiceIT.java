@@ -207,7 +207,8 @@ final class RollServiceIT {
 
     @Test
     void a_host_is_not_interrupted_while_the_plays_own_guard_says_no() throws Exception {
-        site.write("guarded.yml", Files.readString(directory.resolve("roll.yml")).replace("    soak: 1s\n", """
+        site.write(
+                "guarded.yml", Files.readString(directory.resolve("roll.yml")).replace("    soak: 1s\n", """
                 soak: 1s
                 guard:
                   - name: No backup is being made

@@ -58,7 +58,8 @@ public final class ConnectionSettingsCheck {
             problems.add(
                     omitted < 1
                             ? diagnostic
-                            : diagnostic.note("also affects " + omitted + (omitted == 1 ? " more host" : " more hosts")));
+                            : diagnostic.note(
+                                    "also affects " + omitted + (omitted == 1 ? " more host" : " more hosts")));
         });
     }
 

@@ -272,7 +272,8 @@ public final class InventoryReader {
     }
 
     private static Diagnostic notRun(Diagnostic diagnostic, String name) {
-        return diagnostic.note("dynamic inventory scripts are not executed")
+        return diagnostic
+                .note("dynamic inventory scripts are not executed")
                 .help("run the script manually and pass its output: `"
                         + (name.contains("/") ? "" : "./")
                         + name

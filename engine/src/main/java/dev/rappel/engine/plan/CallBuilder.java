@@ -303,7 +303,12 @@ final class CallBuilder<A extends Record> {
     }
 
     private <S> CallResolution ready(
-            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs privileges, boolean changedEarlier) {
+            Module<A, S> module,
+            ModuleCall<A> call,
+            String title,
+            String on,
+            RunAs privileges,
+            boolean changedEarlier) {
         return new CallResolution.Ready<>(
                 module, call, title, on, privileges, changedEarlier, () -> digest(on), Optional.empty());
     }

@@ -375,12 +375,12 @@ final class DisruptionPlanner {
 
         private TaskPlan withBlocks(TaskPlan task) {
             return task.withHostPlans(task.hostPlans().stream()
-                    .map(hostPlan ->
-                            hostPlan.withIterations(IntStream.range(0, hostPlan.iterations().size())
-                                    .mapToObj(iteration -> blocked.getOrDefault(
-                                            new Place(hostPlan.host(), task.number(), iteration),
-                                            hostPlan.iterations().get(iteration)))
-                                    .toList()))
+                    .map(hostPlan -> hostPlan.withIterations(IntStream.range(
+                                    0, hostPlan.iterations().size())
+                            .mapToObj(iteration -> blocked.getOrDefault(
+                                    new Place(hostPlan.host(), task.number(), iteration),
+                                    hostPlan.iterations().get(iteration)))
+                            .toList()))
                     .toList());
         }
     }

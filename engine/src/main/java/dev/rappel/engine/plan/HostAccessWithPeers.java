@@ -34,7 +34,8 @@ public class HostAccessWithPeers implements HostAccess {
         return names.stream()
                 .<HostAccess>map(name ->
                         new HostAccessWithPeers(
-                                new ReconnectingHost(hosts, name, privileges), () -> partitionHosts(hosts, names, privileges)) {
+                                new ReconnectingHost(hosts, name, privileges),
+                                () -> partitionHosts(hosts, names, privileges)) {
                             @Override
                             public HostAccess excludedHost(String excluded, Duration connectTimeout)
                                     throws Failure, InterruptedException {

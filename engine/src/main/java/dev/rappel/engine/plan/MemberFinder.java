@@ -48,7 +48,8 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
 
     /** All members on a host, for ordering hosts before their tasks are evaluated. */
     public List<AffectedMember> allOn(HostAccess host, RunAs privileges) throws Failure, InterruptedException {
-        return find(List.of(new Disruption.WholeHost()), host, privileges, new Settings(List.of(), _ -> Optional.empty()));
+        return find(
+                List.of(new Disruption.WholeHost()), host, privileges, new Settings(List.of(), _ -> Optional.empty()));
     }
 
     /** The disruptions of an act that service guards must allow. */

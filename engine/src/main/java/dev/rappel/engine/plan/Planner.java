@@ -122,7 +122,11 @@ public final class Planner {
                 partitions,
                 disruptingCalls,
                 (host, privileges) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
-                        .wrap(hosts.to(host, privileges), privileges, () -> together(host, privileges, partitions), unreachable),
+                        .wrap(
+                                hosts.to(host, privileges),
+                                privileges,
+                                () -> together(host, privileges, partitions),
+                                unreachable),
                 partition -> tiers(play, partition));
     }
 
@@ -165,8 +169,8 @@ public final class Planner {
                 .map(g -> calls.runOnceHost(play, task, hosts(g), values).name())
                 .toList();
         boolean afterChanges = changes;
-        List<HostIterations> hostIterations =
-                parallel.map(executors, host -> planIterations(play, task, number, host, partitions, prefetch, afterChanges));
+        List<HostIterations> hostIterations = parallel.map(
+                executors, host -> planIterations(play, task, number, host, partitions, prefetch, afterChanges));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
         hostIterations.forEach(host -> host.acts()
                 .forEach((on, acts) ->
@@ -195,7 +199,8 @@ public final class Planner {
         }
         printsMessages |= iterations.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
         changes |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
-        unpredictable |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::isUnpredictable);
+        unpredictable |=
+                hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::isUnpredictable);
         return new TaskPlan(
                 number,
                 title(play, task, executors),

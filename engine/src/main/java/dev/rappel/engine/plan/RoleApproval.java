@@ -16,7 +16,9 @@ public final class RoleApproval {
      */
     public static boolean covers(PlayPlan play, TaskPlan task, String host, Act act) {
         return act.followsRole()
-                && (play.tasks().stream().flatMap(t -> t.iterations(host).stream()).anyMatch(PlannedOutcome::mayChange)
+                && (play.tasks().stream()
+                                .flatMap(t -> t.iterations(host).stream())
+                                .anyMatch(PlannedOutcome::mayChange)
                         || task.hostPlans().stream()
                                 .flatMap(hostPlan -> hostPlan.iterations().stream())
                                 .flatMap(iteration -> iteration.changingActs().stream())

@@ -78,7 +78,8 @@ public final class EventText {
             case Event.TaskEnded ended -> ended(ended);
             case Event.TaskFailed(var _, TaskPlace place, Failure failure) -> failed(place, failure);
             case Event.UndoStarted(var _, String host, int acts) ->
-                List.of(mark(TextStyle.WARNING, "▸") + host(host) + "  rolling back " + QuantityText.count(acts, "change"));
+                List.of(mark(TextStyle.WARNING, "▸") + host(host) + "  rolling back "
+                        + QuantityText.count(acts, "change"));
             case Event.UndoEnded ended -> undone(ended);
             case Event.SoakStarted(var _, int _, var time) ->
                 List.of(mark(TextStyle.FAINT, "▸") + "watching for " + DurationText.print(time));
@@ -121,8 +122,8 @@ public final class EventText {
                         .mapToInt(h -> OutputSanitizer.width(plain(h)))
                         .max()
                         .orElse(0));
-        return List.of(
-                style.paint(TextStyle.BOLD, "run") + "  " + plain(started.run()) + "   journal " + plain(started.journal()));
+        return List.of(style.paint(TextStyle.BOLD, "run") + "  " + plain(started.run()) + "   journal "
+                + plain(started.journal()));
     }
 
     private List<String> order(Event.OrderDecided order) {
@@ -191,7 +192,9 @@ public final class EventText {
                         ? List.of(mark(TextStyle.ADDED, "=") + place(place) + tail(note) + took)
                         : List.of();
             case SKIPPED ->
-                verbose ? List.of(style.paint(TextStyle.FAINT, mark(TextStyle.FAINT, "-") + place(place) + tail(note))) : List.of();
+                verbose
+                        ? List.of(style.paint(TextStyle.FAINT, mark(TextStyle.FAINT, "-") + place(place) + tail(note)))
+                        : List.of();
             // Already printed for TaskFailed.
             case FAILED -> List.of();
         };

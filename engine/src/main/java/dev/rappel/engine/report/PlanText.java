@@ -63,7 +63,8 @@ public final class PlanText {
             // If every task was skipped, nothing was checked, so do not claim "up to date".
             return plan.outcomes().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
                     ? style.paint(TextStyle.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
-                    : style.paint(TextStyle.BOLD, "Nothing to do.") + style.text(" No task applies to the " + hosts + ".");
+                    : style.paint(TextStyle.BOLD, "Nothing to do.")
+                            + style.text(" No task applies to the " + hosts + ".");
         }
         StringBuilder end = new StringBuilder("Plan: ");
         end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
@@ -87,7 +88,8 @@ public final class PlanText {
 
     private String head(Plan plan, Duration observing) {
         List<String> parts = new ArrayList<>();
-        parts.add(style.paint(TextStyle.BOLD, "plan") + "  " + style.line(plan.request().line()));
+        parts.add(style.paint(TextStyle.BOLD, "plan") + "  "
+                + style.line(plan.request().line()));
         parts.add(QuantityText.count(hosts(plan), "host"));
         parts.add("observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
         return String.join("   ", parts);
@@ -121,7 +123,8 @@ public final class PlanText {
                 .orElse("");
         lines.add("  " + style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader));
         cluster.warnings()
-                .forEach(warning -> lines.add("  " + style.paint(TextStyle.WARNING, "warning") + style.line(": " + warning)));
+                .forEach(warning ->
+                        lines.add("  " + style.paint(TextStyle.WARNING, "warning") + style.line(": " + warning)));
     }
 
     /** Groups the output by host, for rolling plays. */

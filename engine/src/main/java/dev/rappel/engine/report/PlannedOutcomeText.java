@@ -32,10 +32,12 @@ final class PlannedOutcomeText {
         return switch (outcome) {
             case PlannedOutcome.Same(Optional<String> message)
             when message.isPresent() -> withPrefix(style.paint(TextStyle.UNKNOWN, "·") + " ", lines(message.get()));
-            case PlannedOutcome.Same _ -> verbose ? List.of("  " + style.paint(TextStyle.FAINT, "unchanged")) : List.of();
+            case PlannedOutcome.Same _ ->
+                verbose ? List.of("  " + style.paint(TextStyle.FAINT, "unchanged")) : List.of();
             case PlannedOutcome.Skipped(String because) ->
                 verbose ? List.of("  " + style.paint(TextStyle.FAINT, "skipped: " + oneLine(because))) : List.of();
-            case PlannedOutcome.Later(String because) -> List.of(style.paint(TextStyle.UNKNOWN, "?") + " " + known(because));
+            case PlannedOutcome.Later(String because) ->
+                List.of(style.paint(TextStyle.UNKNOWN, "?") + " " + known(because));
             case PlannedOutcome.Blocked(String what, String why, String help) -> blocked(what, why, help);
             case PlannedOutcome.Acts acts -> acts(acts);
         };
@@ -76,7 +78,8 @@ final class PlannedOutcomeText {
                     + "  known after this");
         }
         acts.cannotUndo()
-                .ifPresent(why -> lines.add("  " + style.paint(TextStyle.WARNING, "cannot be rolled back: " + oneLine(why))));
+                .ifPresent(why ->
+                        lines.add("  " + style.paint(TextStyle.WARNING, "cannot be rolled back: " + oneLine(why))));
         return lines;
     }
 

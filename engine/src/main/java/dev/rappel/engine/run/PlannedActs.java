@@ -193,7 +193,8 @@ final class PlannedActs {
                         .filter(this::isInThisPlay)
                         .map(StartedChange::place)
                         .flatMap(place ->
-                                outcomesAt(play.tasks().get(place.task()).iterations(place.host()), place.iteration()).stream())
+                                outcomesAt(play.tasks().get(place.task()).iterations(place.host()), place.iteration())
+                                        .stream())
                         .anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 

@@ -237,7 +237,8 @@ final class HostConnection {
             try {
                 shell.run(scripts, limit, watch.then(outputs));
             } finally {
-                shell.unfinished().ifPresent(process -> recordUnfinished(shell.connection(), shell.privileges(), process));
+                shell.unfinished()
+                        .ifPresent(process -> recordUnfinished(shell.connection(), shell.privileges(), process));
                 returnToPool(shell);
             }
         } finally {

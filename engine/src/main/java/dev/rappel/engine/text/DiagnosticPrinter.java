@@ -32,10 +32,12 @@ public final class DiagnosticPrinter {
     /** Formats one diagnostic; every line ends with LF. */
     public String print(Diagnostic diagnostic) {
         boolean error = diagnostic.severity() == Diagnostic.Severity.ERROR;
-        TerminalCapabilities.TextStyle style = error ? TerminalCapabilities.TextStyle.ERROR : TerminalCapabilities.TextStyle.WARNING;
+        TerminalCapabilities.TextStyle style =
+                error ? TerminalCapabilities.TextStyle.ERROR : TerminalCapabilities.TextStyle.WARNING;
         List<String> out = new ArrayList<>();
         out.add(terminal.paint(
-                        style, (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
+                        style,
+                        (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
                 + terminal.paint(TerminalCapabilities.TextStyle.BOLD, ": " + oneLine(diagnostic.title())));
         int gutter = gutter(diagnostic);
         diagnostic.span().ifPresent(span -> addSnippets(diagnostic, span, style, gutter, out));
@@ -71,7 +73,11 @@ public final class DiagnosticPrinter {
     }
 
     private void addSnippets(
-            Diagnostic diagnostic, SourceSpan span, TerminalCapabilities.TextStyle style, int gutter, List<String> out) {
+            Diagnostic diagnostic,
+            SourceSpan span,
+            TerminalCapabilities.TextStyle style,
+            int gutter,
+            List<String> out) {
         Map<SourceText, List<SourceSnippet.Mark>> bySource = new LinkedHashMap<>();
         bySource.computeIfAbsent(span.source(), s -> new ArrayList<>())
                 .add(new SourceSnippet.Mark(span, '^', oneLine(diagnostic.label()), style));

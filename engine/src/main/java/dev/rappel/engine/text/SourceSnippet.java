@@ -109,7 +109,8 @@ final class SourceSnippet {
             int length = Math.clamp((long) to - from, 1, Math.max(1, available - left));
             String signs = String.valueOf(mark.sign).repeat(length);
             String text = mark.label.isEmpty() ? signs : signs + " " + terminal.safe(mark.label);
-            String rail = inBox && box != null && number == box.lastLine() ? terminal.paint(box.style, "|") + " " : under;
+            String rail =
+                    inBox && box != null && number == box.lastLine() ? terminal.paint(box.style, "|") + " " : under;
             out.add(frame("", "|", rail + " ".repeat(left) + terminal.paint(mark.style, text)));
         }
         if (box != null && number == box.lastLine()) {

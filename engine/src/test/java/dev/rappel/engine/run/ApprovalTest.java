@@ -310,7 +310,8 @@ final class ApprovalTest {
     void wording_messages_and_script_text_do_not_make_a_plan_stale() throws Exception {
         trial.hosts.of("h1").put("conf", "new");
         Plan saved = edited(plan(roll(COMMAND, CONFIG)), json -> {
-            json.findParents("outlook").forEach(iteration -> ((ObjectNode) iteration).put("message", "fsync takes 8 ms"));
+            json.findParents("outlook")
+                    .forEach(iteration -> ((ObjectNode) iteration).put("message", "fsync takes 8 ms"));
             json.findParents("description").forEach(act -> ((ObjectNode) act).put("description", "other words"));
             json.findParents("script").forEach(step -> ((ObjectNode) step).put("script", "other code"));
         });

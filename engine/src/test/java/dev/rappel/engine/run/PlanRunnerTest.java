@@ -339,8 +339,10 @@ final class PlanRunnerTest {
 
         // Resumed twice, as the first time it fails in the same way.
         for (String mode : List.of("fails", "plain")) {
-            trial.earlier =
-                    RecordedRun.read(trial.journal).orElseThrow().missedFollowUps().changes();
+            trial.earlier = RecordedRun.read(trial.journal)
+                    .orElseThrow()
+                    .missedFollowUps()
+                    .changes();
             Files.delete(trial.journal);
             // The mistake is fixed, which moves the tasks down in the file.
             Event.RunEnded _ = trial.run("# " + mode + "\n" + playbook.replace("fails", mode));
@@ -349,7 +351,10 @@ final class PlanRunnerTest {
             assertThat(trial.hosts.of(host)).as(host).containsEntry("b", "one");
         }
         assertThat(trial.hosts.done()).filteredOn("h1 put b=one"::equals).hasSize(1);
-        assertThat(RecordedRun.read(trial.journal).orElseThrow().missedFollowUps().tasks())
+        assertThat(RecordedRun.read(trial.journal)
+                        .orElseThrow()
+                        .missedFollowUps()
+                        .tasks())
                 .isEmpty();
     }
 

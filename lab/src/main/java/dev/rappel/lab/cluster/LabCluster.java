@@ -28,7 +28,11 @@ public final class LabCluster {
     private final Optional<CertificateAuthority> pki;
 
     LabCluster(
-            ClusterSpec spec, String token, List<PlacedMember> seats, Path directory, Optional<CertificateAuthority> pki) {
+            ClusterSpec spec,
+            String token,
+            List<PlacedMember> seats,
+            Path directory,
+            Optional<CertificateAuthority> pki) {
         this.spec = spec;
         this.token = token;
         this.placedMembers = List.copyOf(seats);

@@ -108,7 +108,8 @@ public final class HostFaults {
      * Returns why the host does not support the fault, or empty if it does. Tests use this as their
      * skip reason.
      */
-    public static Optional<String> unsupportedReason(LabHost host, HostFault fault) throws Failure, InterruptedException {
+    public static Optional<String> unsupportedReason(LabHost host, HostFault fault)
+            throws Failure, InterruptedException {
         return switch (fault) {
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() -> Optional.empty();
             default -> {

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
  * An etcd release version. The patch number is required, because each patch has its own archive.
  */
 public record EtcdVersion(int major, int minor, int patch) implements Comparable<EtcdVersion> {
-    private static final Pattern PATTERN = Pattern.compile("v?(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})");
+    private static final Pattern PATTERN =
+            Pattern.compile("v?(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})");
     private static final Pattern MINOR_ONLY = Pattern.compile("v?\\d{1,4}\\.\\d{1,4}");
 
     /**

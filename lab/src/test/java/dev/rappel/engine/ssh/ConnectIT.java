@@ -703,7 +703,8 @@ final class ConnectIT {
         try (ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 SshConnector connector = connector()) {
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> connector.connect(local(unresponsive), LIMIT)).isInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> connector.connect(local(unresponsive), LIMIT))
+                    .isInstanceOf(InterruptedException.class);
         }
     }
 

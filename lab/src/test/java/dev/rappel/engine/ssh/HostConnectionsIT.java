@@ -174,7 +174,8 @@ final class HostConnectionsIT {
     void read_only_scripts_are_pipelined_and_return_in_order() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         List<ScriptResult> replies = new ArrayList<>();
-        host.observeAll(List.of(script("id -un"), script("cat; echo >&2 no; exit 3"), script("echo $1", "x")), replies::add);
+        host.observeAll(
+                List.of(script("id -un"), script("cat; echo >&2 no; exit 3"), script("echo $1", "x")), replies::add);
         assertThat(replies)
                 .containsExactly(
                         new ScriptResult(0, "root\n", ""),
@@ -187,8 +188,8 @@ final class HostConnectionsIT {
         HostAccess host = links.to("plain", RunAs.LOGIN);
         List<ScriptResult> replies = new ArrayList<>();
         Script hangs = Script.of("sleep 1234", Duration.ofMillis(500));
-        Failure failure =
-                failure(() -> host.observeAll(List.of(script("echo 1"), hangs, script("touch /tmp/after")), replies::add));
+        Failure failure = failure(
+                () -> host.observeAll(List.of(script("echo 1"), hangs, script("touch /tmp/after")), replies::add));
         assertThat(failure.getMessage()).contains("did not finish within 0.5 s", "sleep 1234");
         assertThat(replies).containsExactly(new ScriptResult(0, "1\n", ""));
         assertThat(host.run(script("pgrep -f 'sleep 1234'; ls /tmp/after")).out())

@@ -70,7 +70,8 @@ final class StylesIT {
         });
     }
 
-    private void runs(ConfigStyle style, LabHost host, Release release, int iteration) throws Failure, InterruptedException {
+    private void runs(ConfigStyle style, LabHost host, Release release, int iteration)
+            throws Failure, InterruptedException {
         ClusterSpec spec = ClusterSpec.of(1, release.version())
                 .style(style)
                 .tls(TLS.get(iteration % TLS.size()))
@@ -78,8 +79,8 @@ final class StylesIT {
         spec = (iteration / 2) % 2 == 0 ? spec.withSeparateWal() : spec;
         String what = release.version() + " " + style.word() + " " + spec.tls();
 
-        LabCluster cluster =
-                LabCluster.start(spec, List.of(host), release, lab.directory().resolve(host.name()), TestLab.progress());
+        LabCluster cluster = LabCluster.start(
+                spec, List.of(host), release, lab.directory().resolve(host.name()), TestLab.progress());
 
         // As a person would look: over SSH, as the normal user, with sudo.
         String url = cluster.members().getFirst().clientUrl();

@@ -65,7 +65,8 @@ final class DebianMirrorTest {
             """.replace("FOLDER", directory.toString()));
         String arch = architecture();
         Files.writeString(
-                directory.resolve("lists/mirror.example_company_debian_dists_bookworm_main_binary-" + arch + "_Packages"),
+                directory.resolve(
+                        "lists/mirror.example_company_debian_dists_bookworm_main_binary-" + arch + "_Packages"),
                 """
                 Package: base-files
                 Version: 12

@@ -140,8 +140,7 @@ public final class RevokedKeys {
                 }
                 default -> throw new IOException("unsupported KRL certificate section type " + type);
             };
-            certificates.add(
-                    c -> ca.filter(a -> !a.equals(c.ca())).isEmpty() && matches.test(c));
+            certificates.add(c -> ca.filter(a -> !a.equals(c.ca())).isEmpty() && matches.test(c));
         }
     }
 

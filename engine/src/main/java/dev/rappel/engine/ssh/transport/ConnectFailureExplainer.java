@@ -211,7 +211,8 @@ public record ConnectFailureExplainer(
                         Failure.Kind.UNREACHABLE,
                         unresponsiveName.equals(name)
                                 ? name + " stopped responding"
-                                : "cannot reach " + name + ": its jump host " + unresponsiveName + " stopped responding")
+                                : "cannot reach " + name + ": its jump host " + unresponsiveName
+                                        + " stopped responding")
                 .reason(SshReason.TIMEOUT)
                 .why(unresponsiveName + " responded earlier in this run; it is now hung, or the network is down")
                 .help("check the console of " + unresponsiveName + "; try: " + unresponsive.sshCommand())

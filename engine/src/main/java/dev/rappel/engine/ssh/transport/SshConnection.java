@@ -126,7 +126,9 @@ public final class SshConnection implements AutoCloseable {
 
     /** Whether the connection is usable. Becomes false shortly after the peer disappears. */
     public boolean isAlive() {
-        return client.isConnected() && client.isAuthenticated() && extraConnections.stream().allMatch(SshConnection::isAlive);
+        return client.isConnected()
+                && client.isAuthenticated()
+                && extraConnections.stream().allMatch(SshConnection::isAlive);
     }
 
     /**

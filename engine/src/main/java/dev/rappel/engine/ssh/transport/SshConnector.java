@@ -277,7 +277,9 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
             } catch (Failure e) {
                 Optional<SshConnection> unresponsive =
                         route.jump().isPresent() ? route.jump().get().firstUnresponsive() : Optional.empty();
-                throw unresponsive.isPresent() ? ConnectFailureExplainer.unresponsive(target.name(), unresponsive.get(), e) : e;
+                throw unresponsive.isPresent()
+                        ? ConnectFailureExplainer.unresponsive(target.name(), unresponsive.get(), e)
+                        : e;
             }
             if (connection.isPresent()) {
                 return connection.get();

@@ -122,8 +122,7 @@ final class KnownHostsTest {
         KnownHosts known = KnownHosts.of(FILE, line("@cert-authority *.lan", ED));
         assertThat(known.findCa(KnownHosts.HostName.of("web1.lan", 22), ED)).isPresent();
         assertThat(known.findCa(KnownHosts.HostName.of("web1", 22), ED)).isEmpty();
-        assertThat(known.findCa(KnownHosts.HostName.of("web1.lan", 22), OTHER))
-                .isEmpty();
+        assertThat(known.findCa(KnownHosts.HostName.of("web1.lan", 22), OTHER)).isEmpty();
     }
 
     @Test

@@ -217,7 +217,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     private static Step step(UserArguments args, String what, String... additional) {
         return ScriptFactory.step(
                 SCRIPT,
-                Stream.concat(Stream.of(what, args.name()), Stream.of(additional)).toArray(String[]::new));
+                Stream.concat(Stream.of(what, args.name()), Stream.of(additional))
+                        .toArray(String[]::new));
     }
 
     private static List<Act> present(User state, UserArguments args) {

@@ -33,8 +33,8 @@ final class DisruptedUnitCheck {
     }
 
     private static boolean isMissing(HostAccess host, String unit) throws Failure, InterruptedException {
-        Script script =
-                ScriptFactory.reading(SCRIPT, unit).withImpact(new Script.Impact.Shared("unit exists " + unit, CACHE_TTL));
+        Script script = ScriptFactory.reading(SCRIPT, unit)
+                .withImpact(new Script.Impact.Shared("unit exists " + unit, CACHE_TTL));
         return host.run(script).out().strip().equals("missing");
     }
 }

@@ -91,7 +91,8 @@ record PathChangePlanner(HostPath path, FileArguments args) {
 
     /** The empty file that {@code state: touch} creates. */
     private FilePlacement empty() {
-        return new FilePlacement(path, UploadedContent.of(new Value.Text("")), args.ownership(), Optional.empty(), false);
+        return new FilePlacement(
+                path, UploadedContent.of(new Value.Text("")), args.ownership(), Optional.empty(), false);
     }
 
     private Change<PathState> file(PathState state) {

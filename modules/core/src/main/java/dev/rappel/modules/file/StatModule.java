@@ -205,6 +205,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     }
 
     private static boolean isOther(State state, String test) {
-        return state.path().at() instanceof PathEntry.Other && state.attributes().contains(test);
+        return state.path().at() instanceof PathEntry.Other
+                && state.attributes().contains(test);
     }
 }

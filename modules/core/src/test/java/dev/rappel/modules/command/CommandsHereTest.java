@@ -47,7 +47,8 @@ class CommandsHereTest {
 
     @Test
     void a_shell_reads_the_text_as_it_stands() throws Exception {
-        ModuleCall<ShellArguments> call = Arguments.call(ShellArguments.class, """
+        ModuleCall<ShellArguments> call =
+                Arguments.call(ShellArguments.class, """
             cmd: |
               cat > "a b"
               for i in 1 2; do echo "$N $i" >> "a b"; done

@@ -633,7 +633,8 @@ class FilesHereTest {
         for (String release : List.of("releases/5", "releases/6")) {
             ModuleCall<FileArguments> made = path(release, FileArguments.State.DIRECTORY, Optional.empty(), "0755");
             ModuleCall<FileArguments> current = path("current", FileArguments.State.LINK, Optional.of(release), "");
-            ModuleCall<FileArguments> privileges = path("current", FileArguments.State.DIRECTORY, Optional.empty(), "0700");
+            ModuleCall<FileArguments> privileges =
+                    path("current", FileArguments.State.DIRECTORY, Optional.empty(), "0700");
             List<Act> planned = new ArrayList<>();
             planned(file, made, planned);
             planned(file, current, planned);

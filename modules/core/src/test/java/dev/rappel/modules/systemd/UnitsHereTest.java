@@ -62,7 +62,8 @@ class UnitsHereTest {
                             + script.text()
                                     .replace("/etc/systemd/system", directory.toString())
                                     .replace(
-                                            "/run/rappel", directory.resolve("run").toString())
+                                            "/run/rappel",
+                                            directory.resolve("run").toString())
                                     .replace(
                                             "/var/lib/rappel",
                                             directory.resolve("notes").toString()),
@@ -192,9 +193,11 @@ class UnitsHereTest {
                 new Value.Text("app.service"),
                 new Value.Text("start")));
         assertThat(reply.ok()).isTrue();
-        assertThat(directory.resolve("asked")).hasContent("reset-failed -- app.service\n--no-block start -- app.service");
+        assertThat(directory.resolve("asked"))
+                .hasContent("reset-failed -- app.service\n--no-block start -- app.service");
         nothing_was_asked();
-        Files.writeString(directory.resolve("show"), "LoadState=loaded\nActiveState=activating\nSubState=auto-restart\n");
+        Files.writeString(
+                directory.resolve("show"), "LoadState=loaded\nActiveState=activating\nSubState=auto-restart\n");
         assertThat(host.run(Script.of(
                                 UnitScripts.ENQUEUE_JOB,
                                 Duration.ofSeconds(20),
@@ -315,7 +318,8 @@ class UnitsHereTest {
             }
             """.replace("HERE", directory.toString());
         Files.writeString(
-                directory.resolve("show"), "LoadState=loaded\nActiveState=active\nConsistsOf=db@1.service db@2.service\n");
+                directory.resolve("show"),
+                "LoadState=loaded\nActiveState=active\nConsistsOf=db@1.service db@2.service\n");
         String dependents = """
             Id=db@1.service
             ActiveState=failed

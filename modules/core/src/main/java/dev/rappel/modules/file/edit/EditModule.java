@@ -20,7 +20,11 @@ public abstract class EditModule<A extends Record & TextEditArguments> extends F
     public PathQuery query(ModuleCall<A> call) {
         EditedFileArguments file = call.args().file();
         return new PathQuery(
-                file.place(), true, Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)), file.ownership(), false);
+                file.place(),
+                true,
+                Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)),
+                file.ownership(),
+                false);
     }
 
     /** The current text of the file; empty if it cannot be edited. */

@@ -189,7 +189,8 @@ public record FilePlacement(
     private boolean needsChown(PathState state, PathEntry.Owned after) {
         return after.uid() != state.me().uid()
                 || after.gid() != state.me().gid()
-                || (ownership.group().isPresent() && state.above().inheritedGroup().isPresent());
+                || (ownership.group().isPresent()
+                        && state.above().inheritedGroup().isPresent());
     }
 
     /** Applies the group of a setgid parent directory, which a new file inherits unless chown is run. */

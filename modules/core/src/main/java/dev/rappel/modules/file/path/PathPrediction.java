@@ -98,7 +98,8 @@ public final class PathPrediction {
 
     private void apply(Act act, FileEffect effect) {
         switch (effect) {
-            case FileEffect.DirectoryCreated(HostPath made, var permissions) -> directory(place(act, made.text()), permissions);
+            case FileEffect.DirectoryCreated(HostPath made, var permissions) ->
+                directory(place(act, made.text()), permissions);
             case FileEffect.Written(HostPath there, PathEntry.RegularFile file) -> {
                 if (place(act, there.text()).equals(path)) {
                     state = state.at(file);

@@ -27,7 +27,8 @@ import java.util.OptionalLong;
  * @param recurse whether to inspect the directory's contents. With {@code follow}, the query checks their
  *     permissions. Otherwise it checks whether they can be removed
  */
-public record PathQuery(HostPath path, boolean follow, Optional<Wanted> wanted, FileOwnership ownership, boolean recurse) {
+public record PathQuery(
+        HostPath path, boolean follow, Optional<Wanted> wanted, FileOwnership ownership, boolean recurse) {
 
     /**
      * The maximum size of a file for which a line diff is shown. A larger diff would be too long to read and costly

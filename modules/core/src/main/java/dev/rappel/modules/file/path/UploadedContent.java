@@ -70,6 +70,7 @@ public record UploadedContent(FileContent content) implements NewContent {
 
     @Override
     public Step put(HostPath target, PathEntry.Owned permissions, Optional<String> ids, boolean differs) {
-        return new Step.Put(new Upload(content, target.text(), Integer.toOctalString(permissions.mode()), ids, differs));
+        return new Step.Put(
+                new Upload(content, target.text(), Integer.toOctalString(permissions.mode()), ids, differs));
     }
 }

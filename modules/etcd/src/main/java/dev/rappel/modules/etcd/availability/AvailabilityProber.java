@@ -202,7 +202,8 @@ final class AvailabilityProber implements BackgroundTask {
     @Override
     public void phase(String host, String task, String module, boolean rolling) {
         boolean transfersLeadership = rolling && module.equals(LeaderStepDownModule.SPEC.name());
-        recorder.phase(transfersLeadership ? TRANSFER_PHASE : rolling && !host.isEmpty() ? host : task, System.nanoTime());
+        recorder.phase(
+                transfersLeadership ? TRANSFER_PHASE : rolling && !host.isEmpty() ? host : task, System.nanoTime());
     }
 
     @Override

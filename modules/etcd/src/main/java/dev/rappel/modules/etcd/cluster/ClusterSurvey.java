@@ -49,7 +49,9 @@ public final class ClusterSurvey {
     public static ClusterState beyondPlay(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         ClusterState state = ClusterQuery.at(host, connections);
-        return state.unresponsive().isEmpty() && state.isOneCluster() ? withRemoteMembers(host, connections, state) : state;
+        return state.unresponsive().isEmpty() && state.isOneCluster()
+                ? withRemoteMembers(host, connections, state)
+                : state;
     }
 
     /**

@@ -137,7 +137,8 @@ record GuardedMember(
                     .filter(report -> report.host().equals(host.name()))
                     .map(report -> new Problem(report.reason(), report.why()))
                     .findFirst();
-            return unresponsive.or(() -> state.on(host.name())
+            return unresponsive
+                    .or(() -> state.on(host.name())
                             .map(answered -> answered.status().leader() == 0
                                     ? new Problem(MemberReason.NO_LEADER, "it has no leader")
                                     : answered.readFailure()

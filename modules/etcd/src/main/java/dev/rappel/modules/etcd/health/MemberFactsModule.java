@@ -70,7 +70,9 @@ public final class MemberFactsModule implements Module<MemberFactsArguments, Mem
     public Value.MapValue facts(State state) {
         ResultBuilder facts = new ResultBuilder()
                 .put("etcd.answers", state.status.isPresent())
-                .put("etcd.is_leader", state.status.filter(MemberStatus::isLeader).isPresent());
+                .put(
+                        "etcd.is_leader",
+                        state.status.filter(MemberStatus::isLeader).isPresent());
         state.status.ifPresent(status -> addFacts(status, state.clusterVersion, facts));
         return facts.fields();
     }

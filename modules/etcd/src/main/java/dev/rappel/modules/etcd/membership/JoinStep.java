@@ -17,7 +17,8 @@ sealed interface JoinStep extends Effect {
      *
      * @param host the inventory name of the source host
      */
-    record CopyFile(String host, String from, String to, MemberFileOwnership.Permissions permissions) implements JoinStep {}
+    record CopyFile(String host, String from, String to, MemberFileOwnership.Permissions permissions)
+            implements JoinStep {}
 
     /** Cancels the cluster's downgrade, because a member without data cannot start while a downgrade is enabled. */
     record CancelDowngrade() implements JoinStep {

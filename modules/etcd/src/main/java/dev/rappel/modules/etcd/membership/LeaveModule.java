@@ -200,7 +200,8 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                             Optional.empty(),
                             true,
                             stopped ? List.of(systemctl("stop", state.unit)) : List.of())
-                    .withEffects(List.of(new PlannedMemberRemoval(state.member.get().id()))));
+                    .withEffects(
+                            List.of(new PlannedMemberRemoval(state.member.get().id()))));
         }
         if (state.member.isPresent() || state.on || !state.held.isEmpty()) {
             String kept = state.held.stream()

@@ -68,6 +68,9 @@ public sealed interface LostMemberSearch {
                 .filter(m -> MembersToRemove.isUnavailable(m, cluster))
                 .count();
         return new Named(
-                lost, others.size(), others.size() - unavailable, cluster.voters().size() / 2 + 1);
+                lost,
+                others.size(),
+                others.size() - unavailable,
+                cluster.voters().size() / 2 + 1);
     }
 }

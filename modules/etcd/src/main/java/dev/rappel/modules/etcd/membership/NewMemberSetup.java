@@ -443,7 +443,9 @@ final class NewMemberSetup {
         return new Act(
                         Act.Kind.CREATE,
                         path,
-                        from + (file.changed() ? ", with its own names and addresses, " : ", ") + permissions.describe(),
+                        from
+                                + (file.changed() ? ", with its own names and addresses, " : ", ")
+                                + permissions.describe(),
                         file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
                         false,
                         List.of(put))

@@ -52,7 +52,8 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         Optional.empty(),
                         true,
                         List.of(service("stop")))
-                .withAddedEffects(List.of(new Disruption(new Disruption.Unit(member.unit()), Disruption.Extent.OUTAGE)));
+                .withAddedEffects(
+                        List.of(new Disruption(new Disruption.Unit(member.unit()), Disruption.Extent.OUTAGE)));
     }
 
     Act replace() {

@@ -109,7 +109,9 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     private static OptionalLong free(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
         try {
             String dataDir = MemberConnector.dataDir(host, connections);
-            String output = host.run(ScriptFactory.reading(FREE_SPACE_SCRIPT, dataDir)).out().strip();
+            String output = host.run(ScriptFactory.reading(FREE_SPACE_SCRIPT, dataDir))
+                    .out()
+                    .strip();
             return output.matches("[0-9]+") ? OptionalLong.of(Long.parseLong(output) * KIB) : OptionalLong.empty();
         } catch (Failure unknown) {
             return OptionalLong.empty();

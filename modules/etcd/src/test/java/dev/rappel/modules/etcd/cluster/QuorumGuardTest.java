@@ -163,7 +163,8 @@ final class QuorumGuardTest {
     void no_member_may_stop_without_a_member_list() {
         assertThat(QuorumGuard.evaluate(
                         new ClusterState(
-                                List.of(new MemberReport.Unresponsive("h1", MemberReason.CONNECTION_REFUSED, "refused", "")),
+                                List.of(new MemberReport.Unresponsive(
+                                        "h1", MemberReason.CONNECTION_REFUSED, "refused", "")),
                                 Map.of()),
                         "h1"))
                 .isInstanceOf(GuardVerdict.Denied.class);

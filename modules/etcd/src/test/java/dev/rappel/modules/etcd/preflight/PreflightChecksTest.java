@@ -253,8 +253,8 @@ final class PreflightChecksTest {
     void members_that_require_authentication_are_one_finding() {
         account = AuthStatus.ON;
         List<MemberReport> unresponsive = List.of("h1", "h2", "h3").stream()
-                .<MemberReport>map(
-                        h -> new MemberReport.Unresponsive(h, MemberReason.LOGIN_NEEDED, "user name is empty", "give `user`"))
+                .<MemberReport>map(h -> new MemberReport.Unresponsive(
+                        h, MemberReason.LOGIN_NEEDED, "user name is empty", "give `user`"))
                 .toList();
         PreflightContext situation = situation();
         List<ClusterProblem> found = PreflightChecks.of(

@@ -123,7 +123,8 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
                 PlannedMemberStart effect = PlannedMemberStart.of(starts.acts().getFirst());
                 yield new Change.Some<>(
                         some.acts().stream()
-                                .map(act -> act.withAddedEffects(List.of(effect, new PlannedUnitState(member.unit(), true))))
+                                .map(act -> act.withAddedEffects(
+                                        List.of(effect, new PlannedUnitState(member.unit(), true))))
                                 .toList(),
                         new State(some.promised(), starts.promised()),
                         some.unknown());

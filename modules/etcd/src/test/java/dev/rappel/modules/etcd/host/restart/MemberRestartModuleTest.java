@@ -233,7 +233,8 @@ final class MemberRestartModuleTest {
     }
 
     @Test
-    void options_that_the_program_refuses_are_told_before_anything_is_restarted(@TempDir Path directory) throws Exception {
+    void options_that_the_program_refuses_are_told_before_anything_is_restarted(@TempDir Path directory)
+            throws Exception {
         Path program = directory.resolve("etcd");
         Files.writeString(program, """
             #!/bin/sh

@@ -147,7 +147,8 @@ final class StartupFilesCheckTest {
             assertThat(findings(host, directory, " --data-dir=data --wal-dir=fast"))
                     .singleElement()
                     .satisfies(why -> assertThat(why)
-                            .contains("WAL is in " + directory + "/data/member/wal", "would use " + directory + "/fast"));
+                            .contains(
+                                    "WAL is in " + directory + "/data/member/wal", "would use " + directory + "/fast"));
             assertThat(findings(host, directory, " --data-dir=data --wal-dir=link"))
                     .isEmpty();
             Files.writeString(directory.resolve("etcd.yml"), "data-dir: data\nwal-dir: null\n");
