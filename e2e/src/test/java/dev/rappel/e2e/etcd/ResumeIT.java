@@ -40,7 +40,9 @@ final class ResumeIT {
                 - shell: echo {{inventory_hostname}} >> /srv/drained
                   delegate_to: etcd1
                 - lineinfile: {path: /srv/app.conf, create: true, regexp: '^maintenance=', line: maintenance=true}
+                - shell: {cmd: "echo dumped | tee -a /srv/dumps > /srv/dump", creates: /srv/dump}
                 - systemd: {name: etcd, state: restarted}
+                - file: {path: /srv/dump, state: absent}
                 - lineinfile: {path: /srv/app.conf, create: true, regexp: '^maintenance=', line: maintenance=false}
             """);
         Map<String, String> before = roll.processes();
@@ -54,6 +56,7 @@ final class ResumeIT {
                 .containsEntry("etcd2", killed.get("etcd2"))
                 .allSatisfy((host, process) -> assertThat(process).isNotEqualTo(before.get(host)));
         assertThat(lines(roll, "/srv/app.conf")).hasSize(3).containsOnly("maintenance=false");
+        assertThat(lines(roll, "/srv/dumps")).hasSize(3);
         assertThat(lines(roll, "/srv/drained")).startsWith("etcd1", "etcd2", "etcd3");
     }
 

@@ -76,7 +76,11 @@ public sealed interface CallResolution {
             boolean nothingLeft = switch (module.diff(state, done)) {
                 case Change.None<S> _ -> true;
                 case Change.Some<S> some -> change.explains(some.acts());
-                case Change.Blocked<S> _ -> false;
+                // The module may reject its own finished work, as a command does whose `creates` path was removed.
+                case Change.Blocked<S> _ ->
+                    change.reversal().isPresent()
+                            && module.diff(observer.observe(call), call) instanceof Change.Some<S> some
+                            && change.explains(some.acts());
             };
             return nothingLeft ? Optional.of(new Recalled<>(with(done, finished), state)) : Optional.empty();
         }
