@@ -14,6 +14,7 @@
     - name: Check the cluster health
       etcd.health:
         spare_hosts: true # the host of a removed member still has its data
+        remote_members: true # -l may select some of the hosts
       run_once: true
       register: health
 

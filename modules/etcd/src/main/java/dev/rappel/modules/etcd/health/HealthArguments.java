@@ -33,4 +33,10 @@ public record HealthArguments(
         @ExampleValue("true")
         boolean spareHosts,
 
+        @Doc("Also query members that have no host in the play, such as those that `-l` excludes, at their client"
+                + " URLs. The play must include a voter.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean remoteMembers,
+
         @FlattenedRecord MemberAccess access) {}

@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -89,14 +90,26 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     private static ClusterState settled(HostAccess host, ModuleCall<HealthArguments> call)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(ELECTION_TIMEOUT);
-        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        ClusterState cluster = query(host, call);
         while (call.args().timeout().isZero() && ClusterHealthCheck.isElecting(cluster) && !countdown.isOver()) {
             host.reportProgress(
                     "waiting up to " + ELECTION_TIMEOUT.toSeconds() + "s for the members to agree on a leader");
             host.pause(ELECTION_POLL_INTERVAL);
-            cluster = ClusterQuery.at(host, connections(call));
+            cluster = query(host, call);
         }
         return cluster;
+    }
+
+    private static ClusterState query(HostAccess host, ModuleCall<HealthArguments> call)
+            throws Failure, InterruptedException {
+        if (call.args().remoteMembers()) {
+            ClusterState cluster = ClusterSurvey.beyondPlay(host, connections(call));
+            // The keys are counted, and a downgrade is detected, through a voter of the play.
+            if (!cluster.voters(host.partitionHosts()).isEmpty()) {
+                return cluster;
+            }
+        }
+        return ClusterQuery.at(host, connections(call));
     }
 
     private static MemberAccessByHost connections(ModuleCall<HealthArguments> call) {
@@ -180,7 +193,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 call.args().timeout(),
                 POLL_INTERVAL,
                 "the cluster is unhealthy",
-                () -> problems(host, call, ClusterQuery.at(host, connections(call))));
+                () -> problems(host, call, query(host, call)));
         return ModuleCall.nothing();
     }
 

@@ -120,7 +120,7 @@ final class LivingClusterTest {
     @Test
     void an_alarm_blocks_only_those_who_do_not_come_to_cure_it() {
         ClusterState state = alarmed("NOSPACE");
-        HealthArguments cure = new HealthArguments(Duration.ZERO, false, true, false, MemberAccess.DEFAULTS);
+        HealthArguments cure = new HealthArguments(Duration.ZERO, false, true, false, false, MemberAccess.DEFAULTS);
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
                 .contains("alarm NOSPACE");
@@ -131,7 +131,7 @@ final class LivingClusterTest {
 
     @Test
     void damaged_data_blocks_everyone_and_its_alarm_is_not_just_disarmed() {
-        HealthArguments cure = new HealthArguments(Duration.ZERO, true, true, false, MemberAccess.DEFAULTS);
+        HealthArguments cure = new HealthArguments(Duration.ZERO, true, true, false, false, MemberAccess.DEFAULTS);
 
         assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure))
                 .extracting(ClusterProblem::who)
@@ -154,7 +154,7 @@ final class LivingClusterTest {
     }
 
     private static HealthArguments health(boolean quorum) {
-        return new HealthArguments(Duration.ZERO, quorum, false, false, MemberAccess.DEFAULTS);
+        return new HealthArguments(Duration.ZERO, quorum, false, false, false, MemberAccess.DEFAULTS);
     }
 
     private static ModuleCall<VerifyArguments> before(long keys) {
