@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -101,15 +102,22 @@ final class CleanUpModuleTest {
 
     @Test
     void lists_a_version_directory_only_if_rappel_created_it_and_nobody_uses_or_has_edited_it() throws Exception {
-        for (String version : List.of("current", "linked", "edited", "unused", "foreign")) {
+        for (String version : List.of("current", "linked", "edited", "unused", "foreign", "copied", "patched")) {
             Path directory = Files.createDirectory(root.resolve("v-" + version));
             Files.createFile(directory.resolve("etcd.conf"));
             if (!version.equals("foreign")) {
-                Files.createFile(directory.resolve(".rappel-created"));
+                Files.writeString(
+                        directory.resolve(".rappel-created"),
+                        version.equals("copied") ? "v-unused\n" : "v-" + version + "\n");
             }
-            Files.createFile(directory.resolve("etcd"));
+            Files.writeString(directory.resolve("etcd"), version.equals("patched") ? "own build" : "");
+            Files.writeString(directory.resolve(".rappel-binaries"), Sha256.of(new byte[0]) + "  -\n");
         }
-        Files.setLastModifiedTime(root.resolve("v-edited/.rappel-created"), FileTime.from(Instant.EPOCH));
+        for (String version : List.of("edited", "patched", "unused")) {
+            Files.setLastModifiedTime(root.resolve("v-" + version + "/.rappel-created"), FileTime.from(Instant.EPOCH));
+        }
+        Files.delete(root.resolve("v-patched/etcd.conf"));
+        Files.delete(root.resolve("v-unused/etcd.conf"));
         Files.createSymbolicLink(root.resolve("current"), Path.of("v-current"));
         Files.createSymbolicLink(root.resolve("previous"), Path.of("v-linked"));
 

@@ -8,7 +8,8 @@ if [ ! -e "$to" ]; then
   if [ -d "$top" ]; then
     # What lies beside the program may be needed as well.
     rm -rf -- "$to.rappel-new"
-    nice -n 10 cp -a -- "$top" "$to.rappel-new" && touch -- "$to.rappel-new/.rappel-created" &&
+    nice -n 10 cp -a -- "$top" "$to.rappel-new" &&
+      basename -- "$to" > "$to.rappel-new/.rappel-created" &&
       mv -T -- "$to.rappel-new" "$to" || exit
   else mkdir -p -- "${to%/*}" || exit
   fi
@@ -18,7 +19,10 @@ target=$to${real#"$top"}
 kept=$3
 if [ -d "$top" ] && [ "$(readlink -f -- "${1%/*}")" = "${real%/*}" ]; then kept=${target%/*}/${3##*/}; fi
 if [ ! -e "$kept" ]; then ln -- "$real" "$kept" 2>/dev/null || nice -n 10 cp -p -- "$real" "$kept" || exit; fi
-if [ "$(sha256sum < "$2")" != "$(sha256sum 2>/dev/null < "$target")" ]; then
+digest=$(sha256sum < "$2")
+# Lets leftovers.sh tell this binary from one that the operator installs later.
+if [ -f "$to/.rappel-created" ]; then printf '%s\n' "$digest" >> "$to/.rappel-binaries" || exit; fi
+if [ "$digest" != "$(sha256sum 2>/dev/null < "$target")" ]; then
   new=$target.rappel-new
   rm -f -- "$new"
   { ln -L -- "$2" "$new" 2>/dev/null || nice -n 10 cp -- "$2" "$new"; } || exit

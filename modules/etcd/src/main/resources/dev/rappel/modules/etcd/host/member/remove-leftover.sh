@@ -1,5 +1,10 @@
 # shellcheck shell=sh
 # Removes the leftover $1, and the directories that existed only for it.
+if [ -f "$1/.rappel-created" ] && [ "$1" = "${1%.rappel-new}" ]; then
+  # A half-deleted version directory would pass for the operator's, and a later version change would switch to it.
+  rm -rf -- "$1.rappel-new" && mv -T -- "$1" "$1.rappel-new" || exit
+  set -- "$1.rappel-new"
+fi
 rm -rf -- "$1" || exit
 case $1 in
 /run/systemd/system/*)

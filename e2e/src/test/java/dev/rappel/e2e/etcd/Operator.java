@@ -1,0 +1,41 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.process.LocalCommand;
+import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs playbooks and shell commands, and asserts their exit status. */
+final class Operator {
+    private Operator() {}
+
+    /** Runs a playbook without a prompt, and returns its output on one line. */
+    static String run(TestRoll roll, int status, Path playbook, String... arguments) throws Exception {
+        LocalCommand.Result result = roll.rappel(
+                "run",
+                playbook,
+                Stream.concat(Stream.of("-y"), Stream.of(arguments)).toArray(String[]::new));
+        String output = result.out() + result.err();
+        assertThat(result.status()).as(output).isEqualTo(status);
+        return output.replaceAll("\\s+", " ");
+    }
+
+    /** Runs a script as root, stopping at its first error, and returns its output. */
+    static String exec(TestRoll roll, String host, String script) throws Exception {
+        LocalCommand.Result result = roll.host(host).exec("set -e; PATH=/usr/local/bin:$PATH\n" + script);
+        assertThat(result.ok()).as(result.out() + result.err()).isTrue();
+        return result.out().strip();
+    }
+
+    /** Returns the first match of a remedy in a run's output. */
+    static MatchResult remedy(String output, String regex) {
+        return Pattern.compile(regex)
+                .matcher(output)
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no " + regex + " in: " + output));
+    }
+}
