@@ -289,17 +289,21 @@ record JoinPlanner(
         String wal = references.path("wal-dir").map(own::path).orElse("");
         List<String> held =
                 host.run(ScriptFactory.reading(script, data, wal)).out().lines().toList();
-        String removed =
-                Stream.concat(leaving.names().stream(), Stream.of(host.name())).collect(Collectors.joining(","));
         if (!held.isEmpty()) {
             throw refused(
                     "found data of an earlier member in " + String.join(" and ", held),
-                    "move it aside with -e etcd_remove=%s, then run again without that option".formatted(removed));
+                    ownDataPaths(newHost).containsAll(held)
+                            ? "move it aside with " + leaving.retireFirst(host.name())
+                            : "make sure that no etcd uses it, move it aside on %s with `%s`, then run again"
+                                    .formatted(
+                                            host.name(),
+                                            held.stream()
+                                                    .map("mv -T %1$s %1$s.old"::formatted)
+                                                    .collect(Collectors.joining(" && "))));
         } else if (defaultData.isEmpty() && newHost.process().isPresent()) {
             throw refused(
                     "%s already runs an etcd that is not a member of this cluster".formatted(newHost.unit()),
-                    "stop it and move its data aside with -e etcd_remove=%s, then run again without that option"
-                            .formatted(removed));
+                    "stop it and move its data aside with " + leaving.retireFirst(host.name()));
         }
         return defaultData.map(directory -> Act.quiet(
                 Act.Kind.REMOVE,
@@ -307,6 +311,15 @@ record JoinPlanner(
                 "stop the empty single-member etcd on localhost; its data is kept in " + directory
                         + "/member.removed-DATE",
                 ScriptFactory.step(ScriptFactory.text(JoinPlanner.class, "aside.sh"), newHost.unit(), directory, "")));
+    }
+
+    /** Returns the data and WAL paths of the host's own unit; {@code etcd.leave} moves no others aside. */
+    private static List<String> ownDataPaths(DiscoveredMember newHost) {
+        return newHost.installed().filter(_ -> newHost.isUnit()).map(MinorVersion::of).map(newHost::config).stream()
+                .flatMap(config -> Stream.concat(
+                        newHost.dataDirectory(config).map(data -> data.path().replaceFirst("/*$", "/member")).stream(),
+                        config.value("wal-dir").stream()))
+                .toList();
     }
 
     private Optional<String> defaultMemberData(DiscoveredMember newHost) throws Failure, InterruptedException {

@@ -123,6 +123,23 @@ record MembersToRemove(
                         + ": -e etcd_remove=" + corrected);
     }
 
+    /**
+     * Returns the options of two runs: one that retires the earlier member of a new host, and one that lets the host
+     * join. The first omits the serving members, which must stay until their replacement has joined.
+     */
+    String retireFirst(String host) {
+        Stream<String> notServing = names.stream()
+                .filter(name -> listed.stream()
+                        .filter(m -> !isUnavailable(m, cluster))
+                        .noneMatch(m -> m.name().equals(name)
+                                || MemberStatus.hex(m.id()).equals(name)
+                                || on(name).equals(Optional.of(m))));
+        return "-e etcd_remove=%s, then run again %s"
+                .formatted(
+                        Stream.concat(notServing, Stream.of(host)).collect(Collectors.joining(",")),
+                        names.isEmpty() ? "without that option" : "with -e etcd_remove=" + String.join(",", names));
+    }
+
     /** Returns the number of hosts in the play that will run a member afterwards. */
     long stayingHosts() {
         return cluster.reports().stream()

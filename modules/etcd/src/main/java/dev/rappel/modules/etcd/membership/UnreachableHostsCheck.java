@@ -56,12 +56,17 @@ final class UnreachableHostsCheck {
             }
         }
         if (!unexplained.isEmpty()) {
+            String ifLost = leaving.names().isEmpty()
+                    ? ""
+                    : "if it is a lost member's host, pass -e etcd_remove=%s,%s; otherwise "
+                            .formatted(String.join(",", leaving.names()), String.join(",", unexplained));
             throw Failure.of(
                             Failure.Kind.REFUSED,
                             "%s cannot be reached and cannot join, so the cluster would have fewer voters than intended"
                                     .formatted(String.join(", ", unexplained)))
-                    .help("restore SSH access, or exclude the host explicitly: -l 'all:!%s'"
-                            .formatted(String.join(":!", unexplained)));
+                    .help(ifLost
+                            + "restore SSH access, or exclude the host explicitly: -l 'all:!%s'"
+                                    .formatted(String.join(":!", unexplained)));
         }
     }
 

@@ -53,6 +53,16 @@ final class MemberLocatorTest {
         resolve(removed).checkNewName("m3");
     }
 
+    @Test
+    void the_remedy_for_old_data_removes_no_serving_member_before_the_join() throws Exception {
+        FakeCluster cluster = new FakeCluster(5, 5, 4);
+
+        assertThat(resolve(cluster, "m1", "2", "h3", "m5").retireFirst("h6"))
+                .startsWith("-e etcd_remove=m5,h6, ")
+                .endsWith("-e etcd_remove=m1,2,h3,m5");
+        assertThat(resolve(cluster).retireFirst("h6")).containsOnlyOnce("etcd_remove=");
+    }
+
     private static MembersToRemove resolve(FakeCluster cluster, String... names) throws Exception {
         return cluster.locator().resolve(List.of(names));
     }
