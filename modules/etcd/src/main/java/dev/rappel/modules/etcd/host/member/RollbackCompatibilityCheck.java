@@ -85,7 +85,8 @@ public final class RollbackCompatibilityCheck {
                 .filter(data -> data.compareTo(reads) > 0)
                 .map(data -> new GuardVerdict.Denied(
                         "the data is already at version %s, on which the previous etcd cannot start".formatted(data),
-                        "to continue to " + data + ", fix the cause of the failure and run this playbook again",
+                        "to continue to " + data
+                                + ", fix the cause of the failure, start its unit if it is stopped, and run this playbook again",
                         ModuleCall.nothing()));
     }
 }
