@@ -10,6 +10,7 @@ import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.testkit.LabTest;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ final class JoinRemediesIT {
         exec(roll, "etcd2", "systemctl stop etcd");
         // The lost host was reached through a tunnel on this machine, which has been closed.
         try (Socket tunnel = new Socket()) {
-            tunnel.bind(new InetSocketAddress("127.0.0.1", 0));
+            tunnel.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
             String lost =
                     "    lost: {ansible_host: 127.0.0.1, ansible_port: %d}\n  vars:".formatted(tunnel.getLocalPort());
             Files.writeString(
