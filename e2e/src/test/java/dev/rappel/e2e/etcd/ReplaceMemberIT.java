@@ -110,6 +110,11 @@ final class ReplaceMemberIT {
             try (LoadClient clients =
                     LoadClient.start(roll.load("hardware/", urls).perSecond(100))) {
                 run(all, roll.directory(), "etcd1");
+                assertThat(site.host("etcd1")
+                                .exec("ls /var/lib/etcd/member.removed-*/wal")
+                                .out())
+                        .as("the separate WAL is kept with the data")
+                        .contains(".wal");
                 for (String next : List.of("etcd2", "etcd3")) {
                     // The host that has just left is the new hardware for the next one.
                     LabCluster.wipe(List.of(site.host(next.equals("etcd2") ? "etcd1" : "etcd2")));

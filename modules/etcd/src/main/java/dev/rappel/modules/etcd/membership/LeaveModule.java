@@ -205,7 +205,8 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         }
         if (state.member.isPresent() || state.on || !state.held.isEmpty()) {
             String kept = state.held.stream()
-                    .map(f -> f + (f.endsWith("/member") ? "." : "/") + "removed-DATE")
+                    .map(held -> state.data.isEmpty() ? held + "/removed-DATE" : state.data + "/member.removed-DATE")
+                    .distinct()
                     .collect(Collectors.joining(" and "));
             acts.add(Act.quiet(
                     Act.Kind.CHANGE,

@@ -9,7 +9,9 @@ fi
 if [ -n "$3" ]; then
   for f in "$3"/*.wal; do
     if [ -f "$f" ]; then
-      mkdir -p -- "$3/removed-$now" && mv -- "$f" "$3/removed-$now/" || exit
+      # etcd empties its WAL directory when a new member starts there.
+      kept=${2:+$2/member.removed-$now/wal}
+      mkdir -p -- "${kept:=$3/removed-$now}" && mv -- "$f" "$kept/" || exit
     fi
   done
 fi
