@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.VersionLink;
 import java.nio.file.Path;
@@ -113,8 +114,8 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         config.flatMap(c -> c.value("wal-dir"))
                 .filter(path -> path.startsWith("/"))
                 .ifPresent(parameters::add);
-        ScriptResult reply = host.run(
-                ScriptFactory.reading(MemberDiscovery.text("leftovers.sh"), parameters.toArray(String[]::new)));
+        ScriptResult reply = host.run(ScriptFactory.reading(
+                MemberScripts.withEditedFiles("leftovers.sh"), parameters.toArray(String[]::new)));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot list the files left by earlier changes")
                     .why(String.join(" ", reply.lastLines()));

@@ -155,13 +155,8 @@ final class BinaryReplacement implements VersionReplacement {
         return turned.isPresent()
                 ? List.of(
                         switchLink(old.link().orElseThrow()),
-                        MemberScripts.run(
-                                "unplace.sh",
-                                TIMEOUT,
-                                turned.get().path(),
-                                turned.get().target(),
-                                kept(old),
-                                stays))
+                        MemberScripts.unplace(
+                                TIMEOUT, turned.get().path(), turned.get().target(), kept(old), stays))
                 : List.of(MemberScripts.run("deactivate.sh", TIMEOUT, old.path(), kept(old), stays));
     }
 

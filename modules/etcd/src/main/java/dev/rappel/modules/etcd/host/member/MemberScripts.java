@@ -47,6 +47,16 @@ public final class MemberScripts {
                 parameters);
     }
 
+    /** Returns a step that removes what {@code place.sh} created, except a directory that the operator has edited. */
+    public static Step unplace(Duration deadline, String... parameters) {
+        return script(withEditedFiles("unplace.sh"), deadline, parameters);
+    }
+
+    /** Returns a script resource preceded by the function that detects edits in a version directory. */
+    public static String withEditedFiles(String resource) {
+        return MemberDiscovery.text("edited-files.sh") + MemberDiscovery.text(resource);
+    }
+
     private static Step script(String text, Duration deadline, String... parameters) {
         List<Value> values = Stream.of(parameters).<Value>map(Value.Text::new).toList();
         return new Step.Run(new Script(text, values, new LinkedHashMap<>(), deadline));

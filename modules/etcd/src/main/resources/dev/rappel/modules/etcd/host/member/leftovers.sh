@@ -32,11 +32,10 @@ leads_to() {
   done
   return 1
 }
-kept_suffix='[0-9]\.[0-9]+\.[0-9]+(-[a-z]+\.?[0-9]*)?(\.link)?'
 # Earlier versions of the binary $1, which are named after their version.
 kept_binaries() {
   for kept in "$1".[0-9]*; do
-    printf '%s\n' "${kept#"$1".}" | grep -qxE "$kept_suffix" || continue
+    printf '%s\n' "${kept#"$1".}" | grep -qxE "${kept_suffix:?}" || continue
     leads_to "$1" "$kept" || size "$kept"
   done
 }
@@ -47,17 +46,6 @@ is_selected() {
     if [ -L "$link" ]; then case $(readlink -f -- "$link")/ in "$1"/*) return 0 ;; esac; fi
   done
   return 1
-}
-# Prints the files in the version directory $1 that the operator has added or changed since place.sh created it.
-edited_files() {
-  find "$1" ! -type d -cnewer "$1/.rappel-created" |
-    grep -vE "/(\.rappel-(created|binaries)|etcdutl|etcd(ctl|utl)?\.$kept_suffix)\$" |
-    while IFS= read -r file; do
-      case ${file##*/} in
-      etcd | etcdctl) grep -qsxF -e "$(sha256sum < "$file")" "$1/.rappel-binaries" && continue ;;
-      esac
-      printf '%s\n' "$file"
-    done
 }
 # Unused and unedited copies that place.sh has made beside the directory behind the symlink $1. The marker holds the
 # directory's name, so a copy or rename by the operator does not count.

@@ -3,4 +3,4 @@
 case $2 in /*) to=$2 ;; *) to=${1%/*}/$2 ;; esac
 [ "$4" = stays ] || rm -f -- "$3"
 # Nobody else's folder goes with it.
-if grep -qsxF -e "$to" /run/rappel/turned; then rm -rf -- "$to"; fi
+if grep -qsxF -e "$to" /run/rappel/turned && [ -z "$(edited_files "$to" 2>/dev/null)" ]; then rm -rf -- "$to"; fi

@@ -6,7 +6,9 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,10 +118,29 @@ class ActivationTest {
         assertThat(kept).hasContent("3.7.1");
         for (int i = 0; i < 2; i++) {
             step(MemberScripts.run("link.sh", SOON, current.toString(), "v3.7.1"));
-            step(MemberScripts.run("unplace.sh", SOON, current.toString(), "v3.6.14", kept.toString()));
+            step(MemberScripts.unplace(SOON, current.toString(), "v3.6.14", kept.toString()));
         }
         assertThat(name).hasContent("3.7.1");
         assertThat(directory.resolve("v3.6.14")).doesNotExist();
         assertThat(kept).doesNotExist();
+    }
+
+    @Test
+    void a_rollback_keeps_a_version_directory_that_was_edited_after_an_earlier_run() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("v3.7.1")).resolve("etcd"), "3.7.1");
+        Path current = Files.createSymbolicLink(directory.resolve("current"), Path.of("v3.7.1"));
+        Files.createSymbolicLink(name, Path.of("current/etcd"));
+        turn(current, "v3.6.14");
+        // File times are coarse, so move the directory's creation into the past.
+        Files.setLastModifiedTime(
+                current.resolve(".rappel-created"), FileTime.from(Instant.now().minusSeconds(1)));
+        Path edited = Files.writeString(directory.resolve("v3.6.14/etcd.conf"), "name: b");
+        step(MemberScripts.run("link.sh", SOON, current.toString(), "v3.7.1"));
+
+        turn(current, "v3.6.14");
+        step(MemberScripts.run("link.sh", SOON, current.toString(), "v3.7.1"));
+        step(MemberScripts.unplace(SOON, current.toString(), "v3.6.14", kept.toString()));
+
+        assertThat(edited).hasContent("name: b");
     }
 }
