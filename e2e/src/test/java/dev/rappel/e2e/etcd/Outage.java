@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -42,6 +43,11 @@ public record Outage(String host, double from, double to) {
         }
         all.sort(Comparator.comparingDouble(Outage::from));
         return all;
+    }
+
+    @Override
+    public String toString() {
+        return String.format(Locale.ROOT, "%s from %.1f to %.1f", host, from, to);
     }
 
     double seconds() {

@@ -88,7 +88,7 @@ final class SweepChecks {
         for (Outage stop : outages) {
             boolean needed = scenario.has(Trait.DEGRADED) || outages.stream().anyMatch(other -> wasDownAt(other, stop));
             if (needed && !excused.contains(stop.host())) {
-                findings.add("quorum: " + stop.host() + " was stopped while another member was down");
+                findings.add("quorum: " + stop.host() + " was stopped while another member was down: " + outages);
             }
         }
     }

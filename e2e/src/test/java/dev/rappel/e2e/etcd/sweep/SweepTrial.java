@@ -246,7 +246,7 @@ final class SweepTrial {
         victim.exec("systemctl stop etcd");
         Outcome first = operator.finish(intended, run);
         victim.exec("systemctl start etcd");
-        notes.add("without " + victim.name() + " the run exited with " + first.exit());
+        notes.add("without " + victim.name() + ", " + first);
         if (first.exit() != 0) {
             succeed(first.next(SweepMove.RESUME).orElse(intended));
         }
