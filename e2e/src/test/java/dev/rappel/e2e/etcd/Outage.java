@@ -11,12 +11,12 @@ import java.util.Optional;
  * An interval in which a member was down, according to its unit's journal.
  *
  * @param from when systemd began to stop it, in seconds since 1970
- * @param to when etcd said that it was ready again
+ * @param to when etcd had published itself through raft again; 3.4 logs no line about being ready
  */
 public record Outage(String host, double from, double to) {
     private static final String LINES = """
         journalctl -u etcd --since "@$1" -o short-unix --no-pager |
-          grep -E 'Stopping etcd|ready to serve client requests'
+          grep -E 'Stopping etcd|published local member to cluster'
         """;
 
     /** Returns all outages since the cluster was created, in chronological order. */

@@ -303,7 +303,8 @@ final class SweepScenarios {
     private static Stage health(TestSite site) throws Exception {
         TestRoll roll = plain(site);
         Map<String, String> before = roll.processes();
-        return Stage.of(roll, () -> assertThat(roll.processes()).isEqualTo(before));
+        // The sweep itself may stop one of the other members.
+        return Stage.of(roll, () -> assertThat(roll.processes()).containsEntry("etcd1", before.get("etcd1")));
     }
 
     private static TestRoll plain(TestSite site) throws Exception {
