@@ -7,6 +7,7 @@ import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -190,9 +191,11 @@ public final class PlanDifference {
         return outcomes.stream().anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
+    /** Returns the changing acts by subject, because a module may find its subjects in any order. */
     private static List<Act> acts(List<PlannedOutcome> outcomes) {
         return outcomes.stream()
                 .flatMap(outcome -> outcome.changingActs().stream())
+                .sorted(Comparator.comparing(Act::subject))
                 .toList();
     }
 

@@ -337,6 +337,21 @@ final class PlannerTest {
     }
 
     @Test
+    void the_order_of_a_tasks_acts_on_different_subjects_makes_no_plan_stale() throws Exception {
+        String playbook = """
+            - hosts: all
+              tasks:
+                - note: {path: "{{item}}", text: one}
+                  loop: [%s]
+            """;
+        Plan saved = plan(playbook.formatted("/a, /b"));
+        assertThat(PlanDifference.of(saved, plan(playbook.formatted("/b, /a")), secrets))
+                .isEmpty();
+        assertThat(PlanDifference.of(saved, plan(playbook.formatted("/b, /c")), secrets))
+                .isNotEmpty();
+    }
+
+    @Test
     void a_change_approved_for_the_last_host_is_not_approved_for_one_that_is_last_now() throws Exception {
         String rolling = """
             - hosts: all

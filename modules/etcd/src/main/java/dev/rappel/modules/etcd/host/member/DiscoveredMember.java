@@ -8,10 +8,12 @@ import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.config.UnappliedConfigCheck;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -232,7 +234,7 @@ public record DiscoveredMember(
     public DiscoveredMember {
         properties = Map.copyOf(properties);
         texts = List.copyOf(texts);
-        binaries = Map.copyOf(binaries);
+        binaries = Collections.unmodifiableMap(new TreeMap<>(binaries)); // acts follow this order
         data = List.copyOf(data);
         freeBytes = Map.copyOf(freeBytes);
         staged = Map.copyOf(staged);
