@@ -234,10 +234,11 @@ public record DiscoveredMember(
     public DiscoveredMember {
         properties = Map.copyOf(properties);
         texts = List.copyOf(texts);
-        binaries = Collections.unmodifiableMap(new TreeMap<>(binaries)); // acts follow this order
+        // Sorted, because acts follow the order of these two maps.
+        binaries = Collections.unmodifiableMap(new TreeMap<>(binaries));
+        staged = Collections.unmodifiableMap(new TreeMap<>(staged));
         data = List.copyOf(data);
         freeBytes = Map.copyOf(freeBytes);
-        staged = Map.copyOf(staged);
         others = List.copyOf(others);
         past = List.copyOf(past);
     }
