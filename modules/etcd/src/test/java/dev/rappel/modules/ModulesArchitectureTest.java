@@ -72,14 +72,12 @@ final class ModulesArchitectureTest {
             dependsOnlyOn("etcd.cluster", "etcd.rpc", "etcd.version", "systemd", "tls");
 
     @ArchTest
-    static final ArchRule only_rpc_and_probes_use_net = noClasses()
+    static final ArchRule only_rpc_and_net_use_netty = noClasses()
             .that()
-            .resideOutsideOfPackages(PACKAGE + "etcd.rpc..", PACKAGE + "net..", PACKAGE + "probe..")
-            .and()
-            .doNotHaveSimpleName("PeerProbe")
+            .resideOutsideOfPackages(PACKAGE + "etcd.rpc..", PACKAGE + "net..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(PACKAGE + "net..");
+            .resideInAPackage("io.netty..");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -1,22 +1,12 @@
 package dev.rappel.modules.probe;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
-import dev.rappel.modules.net.HttpExchange;
+import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.HttpReply;
-import dev.rappel.modules.tls.TlsSettings;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpVersion;
+import dev.rappel.modules.net.RequestTarget;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.nio.channels.ByteChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -26,19 +16,12 @@ import java.util.Set;
 /**
  * Sends an HTTP request from a host and follows redirects, using a new connection for each request.
  *
- * @param tls used only for https URLs
  * @param timeout the total time limit, including redirects
  */
-record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
+record RedirectFollower(HostHttpClient client, Duration timeout) {
     private static final int MAX_REDIRECTS = 5;
     private static final Set<String> SAFE_HEADERS = Set.of("accept", "accept-language", "user-agent");
     private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
-
-    /** Creates the TLS settings lazily. */
-    @FunctionalInterface
-    interface Tls {
-        TlsSettings client() throws Failure;
-    }
 
     /**
      * An HTTP request.
@@ -62,7 +45,8 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
         boolean follows = request.method().equals("GET") || request.method().equals("HEAD");
         for (int i = 0; ; i++) {
-            HttpReply answer = sendOnce(target, request, headers, time);
+            HttpReply answer = client.send(
+                    target, new HostHttpClient.Request(request.method(), headers, request.body()), left(time));
             String location = answer.header("location").orElse("");
             if (!follows
                     || !REDIRECT_STATUSES.contains(answer.status())
@@ -90,37 +74,11 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
         }
     }
 
-    private HttpReply sendOnce(RequestTarget target, Request request, Map<String, String> headers, Countdown time)
-            throws Failure, IOException, InterruptedException {
-        TlsSettings client = target.tls() ? tls.client() : null;
-        ByteChannel raw = host.connect(target.host(), target.port(), left(time));
-        return ChannelTimeout.call(raw, left(time), () -> {
-            ByteChannel channel = client == null ? raw : client.over(raw, target.host(), target.port());
-            return HttpExchange.send(channel, message(target, request, headers));
-        });
-    }
-
     private Duration left(Countdown time) throws SocketTimeoutException {
         Duration left = time.remaining();
         if (!left.isPositive()) {
             throw new SocketTimeoutException("no response within " + timeout.toSeconds() + "s");
         }
         return left;
-    }
-
-    private static FullHttpRequest message(RequestTarget target, Request request, Map<String, String> headers) {
-        ByteBuf body = Unpooled.copiedBuffer(request.body(), StandardCharsets.UTF_8);
-        FullHttpRequest message = new DefaultFullHttpRequest(
-                HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), target.path(), body);
-        message.headers()
-                .set(HttpHeaderNames.HOST, target.authority())
-                .set(HttpHeaderNames.USER_AGENT, "rappel")
-                .set(HttpHeaderNames.ACCEPT, "*/*")
-                .set(HttpHeaderNames.CONNECTION, "close");
-        if (body.isReadable() || Set.of("POST", "PUT", "PATCH").contains(request.method())) {
-            message.headers().set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
-        }
-        headers.forEach(message.headers()::set);
-        return message;
     }
 }

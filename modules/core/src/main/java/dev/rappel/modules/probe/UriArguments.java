@@ -6,6 +6,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.net.RequestTarget;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -11,6 +11,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.net.HostHttpClient;
+import dev.rappel.modules.net.RequestTarget;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -101,8 +103,8 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         RedirectFollower.Request request =
                 new RedirectFollower.Request(args.method(), headers, body(args), Set.copyOf(args.statusCode()));
         try {
-            RedirectFollower client =
-                    new RedirectFollower(host, () -> UriTls.of(call), Duration.ofSeconds(args.timeout()));
+            RedirectFollower client = new RedirectFollower(
+                    new HostHttpClient(host, () -> UriTls.of(call)), Duration.ofSeconds(args.timeout()));
             RedirectFollower.Answered answered = client.send(RequestTarget.of(args.url()), request);
             return UriResult.answered(answered, args, time.elapsed());
         } catch (IOException e) {

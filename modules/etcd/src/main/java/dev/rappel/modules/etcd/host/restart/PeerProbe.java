@@ -5,14 +5,10 @@ import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.etcd.rpc.Endpoint;
-import dev.rappel.modules.net.HttpExchange;
+import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.HttpReply;
+import dev.rappel.modules.net.RequestTarget;
 import dev.rappel.modules.tls.TlsSettings;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
@@ -80,32 +76,19 @@ final class PeerProbe {
     /** Returns the body of the response to a GET request; empty unless the status is 200. */
     static Optional<String> get(HostAccess from, Endpoint.Url url, TlsSettings tls, String path)
             throws Failure, InterruptedException {
-        ByteChannel raw;
+        RequestTarget target =
+                RequestTarget.of((url.tls() ? "https://" : "http://") + hostHeader(url) + ":" + url.port() + path);
         try {
-            raw = from.connect(url.host(), url.port(), TIMEOUT);
+            HttpReply reply = new HostHttpClient(from, () -> tls).send(target, HostHttpClient.Request.GET, TIMEOUT);
+            return reply.status() == 200 ? Optional.of(reply.text()) : Optional.empty();
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
             return Optional.empty();
-        }
-        Thread watchdog = Thread.ofVirtual().start(() -> closeAfterTimeout(raw, new AtomicBoolean()));
-        try {
-            ByteChannel channel = url.tls() ? tls.over(raw, url.host(), url.port()) : raw;
-            HttpReply reply = HttpExchange.send(channel, getRequest(url, path));
-            return reply.status() == 200 ? Optional.of(reply.text()) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
-        } finally {
-            watchdog.interrupt();
-            close(raw);
         }
-    }
-
-    private static FullHttpRequest getRequest(Endpoint.Url url, String path) {
-        var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
-        request.headers().set(HttpHeaderNames.HOST, hostHeader(url));
-        return request;
     }
 
     private static String hostHeader(Endpoint.Url url) {
@@ -128,7 +111,7 @@ final class PeerProbe {
 
     /**
      * Sends the request and reads the response. With TLS 1.3, an alert about the client's certificate arrives in
-     * place of the response, and must be read even if the write fails, which {@link HttpExchange} does not do.
+     * place of the response, and must be read even if the write fails, which {@link HostHttpClient} does not do.
      */
     private static Result request(ByteChannel channel, Endpoint.Url url, Result ifClosed) {
         String request = "GET /version HTTP/1.1\r\nHost: " + hostHeader(url) + "\r\nConnection: close\r\n\r\n";

@@ -1,4 +1,4 @@
-package dev.rappel.modules.probe;
+package dev.rappel.modules.net;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs blocking I/O on a channel with a timeout, even if the peer never responds. */
-final class ChannelTimeout {
+public final class ChannelTimeout {
     private ChannelTimeout() {}
 
     /**
@@ -19,7 +19,8 @@ final class ChannelTimeout {
      *
      * @throws SocketTimeoutException if it takes too long
      */
-    static <T> T call(ByteChannel channel, Duration time, Callable<T> talk) throws IOException, InterruptedException {
+    public static <T> T call(ByteChannel channel, Duration time, Callable<T> talk)
+            throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);
         Thread thread = Thread.ofVirtual().start(task);
         try (channel) {

@@ -1,4 +1,4 @@
-package dev.rappel.modules.probe;
+package dev.rappel.modules.net;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param host a host name or IP address, without brackets
  * @param path including the query; never empty
  */
-record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
+public record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
     /**
      * Matches an authority, including names with {@code _}, which Docker and Windows use but {@link
      * URI} rejects.
@@ -25,7 +25,7 @@ record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
      *
      * @throws IllegalArgumentException if it is not a valid http or https URL
      */
-    static RequestTarget of(String url) {
+    public static RequestTarget of(String url) {
         URI uri;
         try {
             uri = new URI(url);
@@ -75,11 +75,11 @@ record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
      *
      * @throws IllegalArgumentException if the location is invalid
      */
-    RequestTarget to(String location) {
+    public RequestTarget to(String location) {
         return of(uri.resolve(location).toString());
     }
 
-    boolean sameServer(RequestTarget other) {
+    public boolean sameServer(RequestTarget other) {
         return tls == other.tls && port == other.port && host.equalsIgnoreCase(other.host);
     }
 }
