@@ -159,6 +159,16 @@
       </dependency>
       <dependency>
         <groupId>dev.rappel</groupId>
+        <artifactId>rappel-modules-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
+        <artifactId>rappel-modules-patroni</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
         <artifactId>rappel-lab</artifactId>
         <version>${project.version}</version>
       </dependency>

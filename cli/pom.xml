@@ -26,6 +26,14 @@
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>
+      <artifactId>rappel-modules-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-modules-patroni</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
       <artifactId>rappel-lab</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,8 @@
   <modules>
     <module>core</module>
     <module>etcd</module>
+    <module>kubernetes</module>
+    <module>patroni</module>
   </modules>
 
   <dependencies>

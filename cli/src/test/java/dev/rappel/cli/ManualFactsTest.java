@@ -23,8 +23,16 @@ import picocli.CommandLine;
 
 /** Names and messages in the manual, compared with what the product has and prints. */
 final class ManualFactsTest {
-    private static final List<String> SOURCES =
-            List.of("engine", "modules/core", "modules/etcd", "lab", "cli", "e2e", "testkit");
+    private static final List<String> SOURCES = List.of(
+            "engine",
+            "modules/core",
+            "modules/etcd",
+            "modules/kubernetes",
+            "modules/patroni",
+            "lab",
+            "cli",
+            "e2e",
+            "testkit");
     private static final Pattern SHIPPED = Pattern.compile("(?<![/.\\w])etcd-[a-z][a-z0-9.-]*\\.(?:yml|ini)");
     private static final Pattern VARIABLE = Pattern.compile("\\betcd_[a-z_]+");
 
