@@ -39,6 +39,9 @@ final class LabStartup {
             RunningLab lab = spec.cluster().isPresent()
                     ? withCluster(spec.cluster().get())
                     : new RunningLab(spec.name(), boot(), Optional.empty());
+            for (LabService service : spec.services()) {
+                service.install(lab, progress);
+            }
             new InventoryFile(lab, next).write();
             succeeded = true;
             return lab;

@@ -3,8 +3,10 @@ package dev.rappel.lab;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.cluster.LabCluster;
+import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,6 +25,11 @@ public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> clust
         return cluster.orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "lab " + name + " has no cluster")
                 .why("it was created with --hosts-only")
                 .help("run rappel lab down --name " + name + ", then rappel lab up without --hosts-only"));
+    }
+
+    /** Returns the hosts of the cluster's voting members. */
+    public List<LabHost> voterHosts() throws Failure {
+        return hosts.targets().subList(0, requireCluster().spec().members());
     }
 
     /** Queries the cluster's status; empty if the lab has no cluster. */

@@ -3,6 +3,7 @@ package dev.rappel.cli.lab;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
+import dev.rappel.lab.LabService;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.ClusterSpec;
@@ -77,6 +78,12 @@ final class LabUpCommand implements Callable<Integer> {
                             + " by a kubelet).")
     private String config = ConfigStyle.FLAGS.word();
 
+    @Option(
+            names = "--control-plane",
+            description =
+                    "Also run the Kubernetes API server, controller manager and scheduler, with --config kubeadm.")
+    private boolean controlPlane;
+
     @Option(names = "--wal-dir", description = "Put the write-ahead log in a separate directory.")
     private boolean separateWal;
 
@@ -123,6 +130,10 @@ final class LabUpCommand implements Callable<Integer> {
     }
 
     private LabSpec labSpec() throws Failure {
+        if (controlPlane && (hostsOnly != null || ConfigStyle.of(config) != ConfigStyle.KUBEADM)) {
+            throw Failure.of(Failure.Kind.USAGE, "--control-plane requires a cluster run by kubelets")
+                    .help(hostsOnly == null ? "add --config kubeadm" : "remove --hosts-only");
+        }
         if (hostsOnly != null) {
             if (hostsOnly < 1 || hostsOnly > 50) {
                 throw Failure.of(Failure.Kind.USAGE, "--hosts-only " + hostsOnly + " is out of range")
@@ -146,6 +157,7 @@ final class LabUpCommand implements Callable<Integer> {
             cluster = cluster.flag(flag.getKey(), flag.getValue());
         }
         LabSpec labSpec = LabSpec.of(lab.name(), hosts.options(), cluster);
+        labSpec = controlPlane ? labSpec.with(LabService.CONTROL_PLANE) : labSpec;
         return next == null ? labSpec : labSpec.next(EtcdVersion.parse(next));
     }
 }

@@ -5,6 +5,8 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,20 +36,7 @@ public final class KubeadmEtcdHost {
     public void install(Release release, ProgressListener.Step step) throws Failure, InterruptedException {
         NodePackageCache packages = NodePackageCache.get(host, step);
         String image = packages.image(release).getFileName().toString();
-        runChecked(
-                "installing a kubelet",
-                LocalCommand.of(List.of(
-                        "bash",
-                        "-c",
-                        COPY,
-                        "bash",
-                        host.container(),
-                        packages.directory().toString(),
-                        STAGING_DIR,
-                        "bin",
-                        "debs",
-                        "pause.tar",
-                        image)));
+        stage(packages.directory(), "bin", "debs", "pause.tar", image);
         runChecked("installing a kubelet", host.script(NodePackageCache.text("node.sh"), STAGING_DIR));
         runChecked("installing a kubelet", host.script("rm -rf \"$1\"", STAGING_DIR));
     }
@@ -68,12 +57,40 @@ public final class KubeadmEtcdHost {
                         .input(files));
     }
 
-    private void runChecked(String what, LocalCommand command) throws Failure, InterruptedException {
+    /** Creates the control plane's CAs and service account key, and returns them for {@link #startControlPlane}. */
+    byte[] createControlPlaneKeys() throws Failure, InterruptedException {
+        return runChecked("creating the control plane's CAs", host.script(NodePackageCache.text("control-plane-ca.sh")))
+                .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Starts the API server, controller manager and scheduler, and waits until the node is registered. */
+    void startControlPlane(Path images, byte[] keys) throws Failure, InterruptedException {
+        stage(images, ".");
+        runChecked(
+                "starting the control plane",
+                host.script(NodePackageCache.text("control-plane.sh"), STAGING_DIR)
+                        .input(keys));
+    }
+
+    /** Returns an administrator's kubeconfig for this host's API server. */
+    String kubeconfig() throws Failure, InterruptedException {
+        return runChecked("reading the kubeconfig", host.script("cat /etc/kubernetes/super-admin.conf"));
+    }
+
+    private void stage(Path directory, String... files) throws Failure, InterruptedException {
+        List<String> command = new ArrayList<>(
+                List.of("bash", "-c", COPY, "bash", host.container(), directory.toString(), STAGING_DIR));
+        command.addAll(List.of(files));
+        runChecked("copying the Kubernetes packages", LocalCommand.of(command));
+    }
+
+    private String runChecked(String what, LocalCommand command) throws Failure, InterruptedException {
         LocalCommand.Result result = command.within(TIMEOUT).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, host.name() + ": " + what + " failed")
                     .why("exit status " + result.status())
                     .evidence(result.lastLines(20));
         }
+        return result.out();
     }
 }

@@ -40,18 +40,38 @@ public final class NodePackageCache {
     static synchronized NodePackageCache get(LabHost debian, ProgressListener.Step step)
             throws Failure, InterruptedException {
         NodePackageCache packages = ofThisUser();
-        Path ready = packages.directory.resolve("ready-" + KUBERNETES_VERSION);
+        packages.downloadOnce(
+                "ready-",
+                "kubelet, kubeadm, crictl and containerd",
+                step,
+                "packages.sh",
+                KUBERNETES_VERSION,
+                debian.container());
+        return packages;
+    }
+
+    /** Downloads kubectl and builds the control plane's images, and returns their directory. */
+    static synchronized Path controlPlane(ProgressListener.Step step) throws Failure, InterruptedException {
+        NodePackageCache packages = ofThisUser();
+        packages.downloadOnce(
+                "control-plane-ready-", "the control plane", step, "control-plane-packages.sh", KUBERNETES_VERSION);
+        return packages.directory.resolve("control-plane");
+    }
+
+    private void downloadOnce(
+            String marker, String what, ProgressListener.Step step, String script, String... arguments)
+            throws Failure, InterruptedException {
+        Path ready = directory.resolve(marker + KUBERNETES_VERSION);
         if (Files.exists(ready)) {
-            return packages;
+            return;
         }
-        step.now("downloading kubelet, kubeadm, crictl and containerd (once)");
-        packages.run("packages.sh", KUBERNETES_VERSION, debian.container());
+        step.now("downloading " + what + " (once)");
+        run(script, arguments);
         try {
-            Files.createFile(ready);
+            Files.write(ready, new byte[0]);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot write " + ready).cause(e);
         }
-        return packages;
     }
 
     /** Returns the current user's cache, which may still be empty. */

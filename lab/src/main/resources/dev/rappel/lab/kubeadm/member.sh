@@ -14,6 +14,7 @@ localAPIEndpoint: {advertiseAddress: $address}
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: $(kubeadm version -o short)
+networking: {serviceSubnet: 10.96.0.0/24}
 etcd:
   local:
     imageTag: $tag

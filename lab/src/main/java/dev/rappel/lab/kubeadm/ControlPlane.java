@@ -1,0 +1,48 @@
+package dev.rappel.lab.kubeadm;
+
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.process.ProgressListener;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+/** A Kubernetes control plane on hosts whose kubelets already run etcd. */
+public final class ControlPlane {
+    private ControlPlane() {}
+
+    /** Returns the administrator's kubeconfig, which exists only in a lab with a control plane. */
+    public static Path kubeconfig(Path labDirectory) {
+        return labDirectory.resolve("kubeconfig");
+    }
+
+    /** Starts an API server, a controller manager and a scheduler on each host, and writes the kubeconfig. */
+    public static void install(List<LabHost> hosts, Path labDirectory, ProgressListener progress)
+            throws Failure, InterruptedException {
+        try (ProgressListener.Step step = progress.start("Kubernetes: " + hosts.size() + " control plane nodes")) {
+            Path images = NodePackageCache.controlPlane(step);
+            step.now("waiting for the API servers");
+            KubeadmEtcdHost first = new KubeadmEtcdHost(hosts.getFirst());
+            byte[] keys = first.createControlPlaneKeys();
+            Parallel.untilFailure(hosts, host -> {
+                new KubeadmEtcdHost(host).startControlPlane(images, keys);
+                return host;
+            });
+            writePrivately(kubeconfig(labDirectory), first.kubeconfig());
+            step.done("all ready");
+        }
+    }
+
+    private static void writePrivately(Path file, String text) throws Failure {
+        try {
+            Files.deleteIfExists(file);
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot write " + file).cause(e);
+        }
+    }
+}
