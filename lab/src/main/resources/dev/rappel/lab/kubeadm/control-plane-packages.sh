@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Downloads kubectl and builds the control plane's images in the current directory. $1 the Kubernetes version
+# shellcheck disable=SC3040 # run by bash
 set -e -o pipefail
 work=$(mktemp -d -p .)
 trap 'rm -rf "$work"' EXIT
