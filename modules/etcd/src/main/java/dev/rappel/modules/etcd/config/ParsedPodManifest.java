@@ -33,9 +33,7 @@ public record ParsedPodManifest(
         if (root.isEmpty() || problems.hasErrors()) {
             return unreadable(path, text, ParsedConfigFile.firstError(problems));
         }
-        return items(child(child(root, "spec"), "containers"))
-                .filter(container -> isEtcd(command(container)))
-                .findFirst()
+        return etcdContainer(root)
                 .map(container -> of(path, text, container))
                 .orElseGet(() -> unreadable(path, text, "none of its containers runs etcd"));
     }
@@ -53,6 +51,12 @@ public record ParsedPodManifest(
                         + " has an unsupported layout: write each argument of the command on a line of its"
                         + " own, as `- --name=m1`");
         return new ParsedPodManifest(path, text, image, words, problem);
+    }
+
+    private static Optional<YamlNode> etcdContainer(Optional<YamlNode> root) {
+        return items(child(child(root, "spec"), "containers"))
+                .filter(container -> isEtcd(command(container)))
+                .findFirst();
     }
 
     private static ParsedPodManifest unreadable(String path, String text, String why) {
@@ -85,6 +89,23 @@ public record ParsedPodManifest(
     /** Returns the text that precedes the span on its line. */
     private static String before(SourceSpan span) {
         return span.source().text().substring(span.source().lineStart(span.line()), span.start());
+    }
+
+    /**
+     * Returns the name of a probe that fails during a NOSPACE alarm, so that the kubelet would kill the member.
+     * {@code /health} fails under every alarm that it is not told to exclude.
+     */
+    public Optional<String> probeFailingUnderNoSpace() {
+        Optional<YamlNode> root =
+                YamlReader.read(new SourceText(path, text), YamlReader.Dialect.VARIABLES, new DiagnosticCollector());
+        Optional<YamlNode> container = etcdContainer(root);
+        return Stream.of("startupProbe", "livenessProbe")
+                .filter(probe ->
+                        child(child(child(container, probe), "httpGet"), "path").orElse(null)
+                                        instanceof YamlNode.Scalar url
+                                && url.text().matches("/health(\\?.*)?")
+                                && !url.text().contains("exclude=NOSPACE"))
+                .findFirst();
     }
 
     public Optional<String> imageName() {

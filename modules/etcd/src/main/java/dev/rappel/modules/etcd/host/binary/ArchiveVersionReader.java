@@ -91,7 +91,7 @@ public final class ArchiveVersionReader {
 
     /** Returns the version in an image tag such as {@code v3.6.17-0}; empty if there is none. */
     public static Optional<VersionNumber> ofImage(String image) {
-        Matcher tag = TAG.matcher(image);
+        Matcher tag = TAG.matcher(image.replaceFirst("@.*", ""));
         return tag.find() ? VersionNumber.parse(tag.group(1)) : Optional.empty();
     }
 

@@ -76,10 +76,15 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     @Override
     public ObservationMethod<BinaryState> observe(ModuleCall<BinaryArguments> call) {
         String unit = call.args().unit();
-        return new ObservationMethod.Scripted<>(discovery.query(unit), reply -> {
-            DiscoveredMember member = discovery.answer(unit, reply);
+        return new ObservationMethod.Direct<>(host -> {
+            DiscoveredMember member = discovery.answer(unit, host.run(discovery.query(unit)));
             Optional<BinaryState> before = call.args().back() ? before(member, call) : Optional.empty();
-            return before.isPresent() ? before.get() : binaries(member).wanted(member, call);
+            if (before.isPresent()) {
+                return before.get();
+            }
+            BinaryState state = binaries(member).wanted(member, call);
+            binaries(member).requireAvailable(host, state, call);
+            return state;
         });
     }
 

@@ -2,11 +2,15 @@ package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
@@ -40,9 +44,35 @@ final class ImageReplacement implements VersionReplacement {
         String written = image.flatMap(ArchiveVersionReader::ofImage)
                 .map(VersionNumber::written)
                 .orElse(BinaryModule.plain(version));
-        String name =
-                image.orElseGet(() -> installed(member).replaceFirst(":[^:/]*$", "") + ":" + written + TAG_SUFFIX);
+        String name = image.orElseGet(() -> repository(installed(member)) + ":" + written + TAG_SUFFIX);
         return new BinaryState(member, written, Map.of("etcd", name), false);
+    }
+
+    /** Returns an image's name without its tag and digest. */
+    static String repository(String image) {
+        return image.replaceFirst("@.*", "").replaceFirst(":[^:/]*$", "");
+    }
+
+    /** Fails if the image is neither on the host, nor in the archive, nor in its registry. */
+    @Override
+    public void requireAvailable(HostAccess host, BinaryState state, ModuleCall<BinaryArguments> call)
+            throws Failure, InterruptedException {
+        String image = image(state);
+        if (state.isStaged() || !state.isOld("etcd")) {
+            return;
+        }
+        if (call.contents().get("image_archive") instanceof FileContent.Local archive) {
+            ImageArchive.requireContains(archive.file(), image);
+            return;
+        }
+        ScriptResult reply = host.run(ScriptFactory.reading(MemberScripts.withPodFunctions("find-image.sh"), image)
+                .withImpact(new Script.Impact.Shared("find " + image, TIMEOUT)));
+        if (!reply.ok()) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot pull " + image)
+                    .why(String.join(" ", reply.lastLines()))
+                    .help(
+                            "not every etcd patch has an image: choose another with -e etcd_target=VERSION or -e etcd_image=NAME:TAG, or pass it with -e etcd_image_archive=FILE");
+        }
     }
 
     private static String installed(DiscoveredMember member) {
@@ -59,7 +89,7 @@ final class ImageReplacement implements VersionReplacement {
             steps.add(MemberScripts.run("folder.sh", TIMEOUT, MemberScripts.STAGING_DIRECTORY));
             steps.add(new Step.Put(new Upload(local, archive, "600", Optional.of("root:root"))));
         }
-        steps.add(MemberScripts.pod("image.sh", TIMEOUT, image, archive));
+        steps.add(MemberScripts.pod("stage-image.sh", TIMEOUT, image, state.version(), archive));
         return Act.quiet(
                 Act.Kind.CREATE,
                 image,

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
@@ -17,6 +18,10 @@ interface VersionReplacement {
      * Returns an act that uploads the binaries and verifies that they run, without installing them.
      */
     Act stage(BinaryState state, ModuleCall<BinaryArguments> call);
+
+    /** Fails if {@link #stage} could not get the release. It changes nothing, so a plan can call it. */
+    default void requireAvailable(HostAccess host, BinaryState state, ModuleCall<BinaryArguments> call)
+            throws Failure, InterruptedException {}
 
     /** Returns the steps that undo {@link #stage}. */
     List<Step> unstage(Act staged);

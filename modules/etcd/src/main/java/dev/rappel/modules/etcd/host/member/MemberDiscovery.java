@@ -7,7 +7,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
@@ -63,8 +62,7 @@ public final class MemberDiscovery {
     private Script query(String unit, Duration age) {
         return Script.of(
                         DependentUnits.SCRIPT
-                                + EtcdProcessScript.SCRIPT
-                                + text("pod.sh")
+                                + MemberScripts.POD_FUNCTIONS
                                 + UnreadUnitFiles.SCRIPT
                                 + text("discover.sh"),
                         TIMEOUT,

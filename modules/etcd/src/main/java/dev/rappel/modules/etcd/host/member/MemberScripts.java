@@ -20,6 +20,10 @@ public final class MemberScripts {
     /** The staging directory, with one subdirectory per version. */
     public static final String STAGING_DIRECTORY = "/var/lib/rappel/etcd";
 
+    /** The shell functions that find a static pod's process, manifest and images. */
+    static final String POD_FUNCTIONS =
+            EtcdProcessScript.SCRIPT + MemberDiscovery.text("pod.sh") + MemberDiscovery.text("pod-images.sh");
+
     private MemberScripts() {}
 
     /** Returns a step that runs a script resource of this package. */
@@ -41,10 +45,12 @@ public final class MemberScripts {
 
     /** Returns a step that runs a script resource with the static pod helpers. */
     public static Step pod(String resource, Duration deadline, String... parameters) {
-        return script(
-                EtcdProcessScript.SCRIPT + MemberDiscovery.text("pod.sh") + MemberDiscovery.text(resource),
-                deadline,
-                parameters);
+        return script(withPodFunctions(resource), deadline, parameters);
+    }
+
+    /** Returns a script resource preceded by the static pod helpers. */
+    public static String withPodFunctions(String resource) {
+        return POD_FUNCTIONS + MemberDiscovery.text("pod-logs.sh") + MemberDiscovery.text(resource);
     }
 
     /** Returns a step that removes what {@code place.sh} created, except a directory that the operator has edited. */

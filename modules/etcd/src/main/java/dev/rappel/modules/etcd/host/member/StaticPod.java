@@ -58,7 +58,8 @@ public final class StaticPod implements Supervisor {
                 "pod-start.sh",
                 timeouts.total().plus(MARGIN),
                 member.unit(),
-                Long.toString(Math.max(1, timeouts.start().toSeconds())));
+                Long.toString(Math.max(1, timeouts.start().toSeconds())),
+                MemberDiscovery.text("bridge.sh"));
     }
 
     @Override
@@ -82,7 +83,7 @@ public final class StaticPod implements Supervisor {
 
     @Override
     public String log(String name) {
-        return "crictl logs $(crictl ps -a -q --name etcd | head -n 1)";
+        return "tail /var/log/pods/kube-system_etcd-*/etcd/*.log";
     }
 
     @Override

@@ -4,8 +4,8 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.StaticPod;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,8 +17,7 @@ public final class CrashLoopWatch {
 
     private static final String SCRIPT = ScriptFactory.text(CrashLoopWatch.class, "crashed.sh");
 
-    private static final String POD_SCRIPT =
-            EtcdProcessScript.SCRIPT + ScriptFactory.text(CrashLoopWatch.class, "pod-crashed.sh");
+    private static final String POD_SCRIPT = MemberScripts.withPodFunctions("pod-crashed.sh");
 
     private final String unit;
     private final boolean staticPod;

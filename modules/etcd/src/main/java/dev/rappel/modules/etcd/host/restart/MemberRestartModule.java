@@ -125,6 +125,9 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         if (found.isEmpty()) {
             found = StartupPlacesCheck.findings(host, member).stream().findFirst();
         }
+        if (found.isEmpty()) {
+            found = PodProbeCheck.finding(host, member, connections);
+        }
         Optional<MinorVersion> minor = RestartBlockers.minor(member);
         if (found.isEmpty() && minor.isPresent()) {
             found = RevocationListCheck.findings(host, member, minor.get()).stream()

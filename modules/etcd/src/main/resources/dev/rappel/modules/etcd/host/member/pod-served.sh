@@ -1,7 +1,9 @@
-# Fails with its last words when a member does not run any more
-find_pod
+# shellcheck shell=sh disable=SC2154 # find_manifest sets manifest and pid
+# Fails with the member's last log lines if it has exited.
+find_manifest
 [ -z "$pid" ] || exit 0
-printf 'why %s\n' "it ended right after its start"
-log=$(ls -t /var/log/pods/*etcd*/*/[0-9]*.log | head -n 1)
-sed 's/^[^ ]* std[a-z]* [FP] //' -- "$log" | tail -n 200
+echo "why it exited right after its start"
+locate_logs "$manifest"
+log=$(pod_logs | head -n 1)
+[ -z "$log" ] || print_log "$log"
 exit 3

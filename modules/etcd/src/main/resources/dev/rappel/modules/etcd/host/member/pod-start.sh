@@ -1,55 +1,119 @@
-# Has the kubelet start a member with its new manifest, or anew where there is none, and waits until it serves.
-# $1 the manifest's name, $2 seconds to serve
+# shellcheck shell=sh disable=SC2154 # the variables are those of pod.sh and find_pod
+# Has the kubelet start the member with its draft manifest, or restart it if there is none, and waits until it serves.
+# The manifest is replaced by one rename, so the host is never without one.
+# $1 the manifest's name, $2 the seconds to wait, $3 the text of bridge.sh
+bridge_unit=rappel-etcd-bridge
+
+fail() {
+  echo "$1"
+  exit 1
+}
+
 now() {
   read -r up _ < /proc/uptime
   echo "${up%.*}"
 }
-find_manifest
-[ "${manifest##*/}" = "$1" ] || { echo "there is no $1 any more"; exit 1; }
-systemctl -q is-active kubelet || { echo "kubelet does not run, and would not start the member"; exit 1; }
-# Each start of a container has a log of its own: those that are not there yet. Their lines begin with a time (cri-api).
-had=$(ls /var/log/pods/*/*/*.log 2>/dev/null)
-logs() {
-  for f in /var/log/pods/*etcd*/*/[0-9]*.log; do
-    case $had in *"$f"*) ;; *) if [ -f "$f" ]; then echo "$f"; fi ;; esac
+
+# Prints a flag of the running member. $1 its name
+flag() { tr '\0' '\n' 2>/dev/null < "/proc/$pid/cmdline" | sed -n "s/^--*$1=//p" | tail -n 1; }
+
+# Runs the image's etcdctl with the member's own certificate. $1 the endpoint
+etcdctl_at() {
+  url=$1
+  shift
+  case $url in
+  https:*) set -- --cacert="$(flag trusted-ca-file)" --cert="$(flag cert-file)" --key="$(flag key-file)" "$@" ;;
+  esac
+  ETCDCTL_API=3 "/proc/$pid/root${exe%/*}/etcdctl" --endpoints="$url" --command-timeout=3s "$@" 2>/dev/null
+}
+
+member_etcdctl() { etcdctl_at "$(flag listen-client-urls | cut -d , -f 1)" "$@"; }
+
+# "endpoint health" fails under any alarm, a read fails with authentication, and a learner refuses both.
+serves() {
+  member_etcdctl get health || member_etcdctl endpoint health ||
+    member_etcdctl endpoint status -w fields | grep '^"IsLearner" : true'
+} > /dev/null
+
+# Starts bridge.sh if an API server uses the running member's loopback port. Without it the restart is only slower.
+start_bridge() {
+  [ -n "$pid" ] && grep -qsx kube-apiserver /proc/[0-9]*/comm || return 0
+  loopback=$(flag listen-client-urls | tr , '\n' | sed -n 's,^https\?://\(127\.[0-9.]*:[0-9]*\|\[::1\]:[0-9]*\)$,\1,p' | head -n 1)
+  case $(flag advertise-client-urls) in *"//$loopback"*) return 0 ;; esac
+  pods=$(sed -n "s,^[^ ]* [^ ]* [^ ]* \(/[^ ]*\)/$uid/etc-hosts .*,\1,p" "/proc/$pid/mountinfo")
+  [ -d "$pods/$uid" ] || pods=/var/lib/kubelet/pods
+  for proxy in /usr/lib/systemd/systemd-socket-proxyd /lib/systemd/systemd-socket-proxyd ''; do [ ! -x "$proxy" ] || break; done
+  [ -n "$proxy" ] && [ -d "$pods/$uid" ] || return 0
+  for other in $(member_etcdctl member list | awk -F ', ' -v own="$(flag advertise-client-urls)" \
+    '$6 != "true" { sub(/,.*/, "", $5); if ($5 != "" && index(own ",", $5 ",") == 0) print $5 }'); do
+    etcdctl_at "$other" get health > /dev/null || continue
+    printf '%s\n' "$1" > /run/$bridge_unit.sh
+    systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec=90 -p KillSignal=SIGKILL \
+      /bin/sh /run/$bridge_unit.sh "$loopback" "${other#*://}" "$pods" "$proxy"
+    return 0
   done
 }
-old=$pid
-if draft_of "$manifest"; then
-  image=$(image_of "$draft")
-  # The kubelet would stop the member first, and then find out.
-  cri inspecti -q "$image" > /dev/null 2>&1 || { echo "the image $image is not on this host"; exit 1; }
-  grep -qsxF -e "$(image_of "$manifest")" "$drafts/images" || image_of "$manifest" >> "$drafts/images"
-  # It leaves names with a dot alone (pkg/kubelet/config/file_linux.go).
-  new=${manifest%/*}/.$1.rappel-new
+
+stop_bridge() {
+  [ ! -e /run/$bridge_unit.sh ] || systemctl stop $bridge_unit 2>/dev/null
+  rm -f /run/$bridge_unit.sh
+}
+
+# Writes the draft next to the manifest, under a name with a dot, which the kubelet ignores. Sets new.
+copy_draft() {
+  new=${manifest%/*}/.${manifest##*/}.rappel-new
   cp -- "$draft" "$new" && chown --reference="$manifest" -- "$new" && chmod --reference="$manifest" -- "$new" || exit
   if command -v restorecon > /dev/null; then restorecon -- "$new"; fi
   sync -d -- "$new" 2>/dev/null || sync
-  mv -f -T -- "$new" "$manifest" && rm -f -- "$draft" "$draft.of" || exit
-elif [ -n "$old" ]; then kill "$old"
-fi
-# Prints a flag of the running member's. $1 its name
-flag() { tr '\0' '\n' < "/proc/$pid/cmdline" | sed -n "s/^--*$1=//p" | tail -n 1; }
-# Asks as a client does, with the member's own tool and certificate
-serves() {
-  url=$(flag listen-client-urls)
-  set --
-  case $url in https:*) set -- --cacert="$(flag trusted-ca-file)" --cert="$(flag cert-file)" --key="$(flag key-file)" ;; esac
-  ETCDCTL_API=3 "/proc/$pid/root${exe%/*}/etcdctl" --endpoints="${url%%,*}" --command-timeout=3s "$@" endpoint health > /dev/null 2>&1
 }
+
+# Records the image that is replaced, for a rollback.
+keep_image() {
+  old_image=$(image_of "$manifest")
+  grep -qsxF -e "$old_image" "$drafts/images" || echo "$old_image" >> "$drafts/images"
+  old_version=$(version_of "$old_image")
+  [ -n "$old_version" ] || [ -z "$pid" ] || old_version=$("/proc/$pid/exe" --version | sed -n 's/^etcd Version: //p')
+  [ -z "$old_version" ] || record_version "$old_image" "$old_version"
+}
+
+find_manifest
+[ "${manifest##*/}" = "$1" ] || fail "$1 no longer exists"
+systemctl -q is-active kubelet || fail "kubelet is not running, so it would not start the member"
+locate_logs "$manifest"
+old_logs=$(pod_logs) old_pid=$pid
+stop_bridge
+trap stop_bridge EXIT
+if draft_of "$manifest"; then
+  # The kubelet would stop the member before it noticed.
+  has_image "$(image_of "$draft")" || fail "the image $(image_of "$draft") is not on this host"
+  keep_image
+  copy_draft
+  start_bridge "$3"
+  mv -f -T -- "$new" "$manifest" && rm -f -- "$draft" "$draft.of" || exit
+elif [ -n "$old_pid" ]; then
+  kill "$old_pid"
+fi
+
 end=$(($(now) + $2)) why=
 while [ -z "$why" ]; do
   sleep 0.2
+  # Listed before the process: a log without a process then belongs to a container that has exited.
+  new_logs=$(pod_logs | while read -r log; do
+    case $old_logs in *"$log"*) ;; *) [ ! -s "$log" ] || echo "$log" ;; esac
+  done)
   find_pod
-  if [ -n "$pid" ] && [ "$pid" != "$old" ] && serves; then exit 0; fi
-  # shellcheck disable=SC2046 # several files
-  set -- $(logs)
-  if [ $# -gt 1 ]; then why="it ended right after its start"
-  elif [ "$(now)" -ge "$end" ]; then why="it did not serve in time; a member serves once a majority does"
+  if [ -n "$pid" ] && [ "$pid" != "$old_pid" ] && serves; then exit 0; fi
+  # One failed start is tolerated: the bridge may have released the port too late.
+  if [ -z "$pid" ] && [ "$(echo "$new_logs" | wc -l)" -gt 1 ]; then
+    why="it exited right after its start"
+  elif [ "$(now)" -ge "$end" ]; then
+    why="it did not serve in time; a member serves once a majority is running"
   fi
 done
-printf 'why %s\n' "$why"
-if [ $# -gt 0 ]; then sed 's/^[^ ]* std[a-z]* [FP] //' -- "$@" | tail -n 400
-else journalctl -q -o cat --no-pager -n 200 -u kubelet 2>/dev/null | grep etcd | tail -n 20
+echo "why $why"
+if [ -n "$new_logs" ]; then
+  print_log "$(echo "$new_logs" | head -n 1)"
+else
+  journalctl -q -o cat --no-pager -n 200 -u kubelet 2>/dev/null | grep etcd | tail -n 20
 fi
 exit 3

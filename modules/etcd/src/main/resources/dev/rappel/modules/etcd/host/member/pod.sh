@@ -4,12 +4,6 @@ kubelet_config=/var/lib/kubelet/config.yaml
 kubelet_setting() { sed -n "s/^$1: *[\"']*\([^\"' ]*\).*/\1/p" "$kubelet_config" 2>/dev/null; }
 # Prints the image that a manifest names
 image_of() { sed -n "s/^ *-* *image: *[\"']*\([^\"' ]*\).*/\1/p" "$1" | head -n 1; }
-# Prints the version in an image's name, as of etcd:3.6.17-0
-version_of() {
-  t=${1%%@*} t=${t##*/}
-  case $t in *:*) t=${t#*:} t=${t#v} ;; esac
-  case $t in [0-9]*.[0-9]*.[0-9]*) echo "${t%%[!0-9.]*}" ;; esac
-}
 # A new manifest is written beside the folder, and moved there when the member may stop: the kubelet obeys at once. One
 # that was begun on another manifest counts no more.
 drafts=/var/lib/rappel/etcd/manifests
@@ -62,32 +56,4 @@ draft_text() {
   fi
   texts="$texts $f"
   say text "manifest $(stat -L -c %a,%U:%G -- "$manifest"),$t $(base64 -w0 < "$f") $draft"
-}
-# Sets s to the image that the process was started from: the manifest's, unless that was changed since and not obeyed
-running_image() {
-  s=$(image_of "$manifest")
-  t=$(version_of "$s")
-  [ -z "$t" ] || [ "$t" = "$v" ] || s=another
-}
-cri() {
-  e=$(kubelet_setting containerRuntimeEndpoint)
-  timeout 60 crictl ${e:+-r "$e"} "$@"
-}
-# Tells the image that is installed, those of its name that are there, and which of them the member has run before
-images() {
-  f=$manifest
-  if draft_of "$manifest"; then f=$draft; fi
-  image=$(image_of "$f") kept=
-  ran=$(cat "$drafts/images" 2>/dev/null)
-  t=$(version_of "$image")
-  all=$(cri images 2>/dev/null | while read -r name tag _; do [ "$name" != "${image%:*}" ] || echo "$name:$tag"; done)
-  for i in $all; do
-    l=$(version_of "$i")
-    [ -n "$l" ] || continue
-    say staged "$l etcd $i"
-    [ "$i" != "$image" ] || continue
-    case $nl$ran$nl in *"$nl$i$nl"*) kept=$kept,$l ;; esac
-  done
-  [ -n "$t" ] || [ "$image" != "$(image_of "$manifest")" ] || t=$v
-  say program "etcd $image ${t:--} ${kept:--} $image"
 }

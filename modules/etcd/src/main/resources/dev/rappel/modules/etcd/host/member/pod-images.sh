@@ -1,0 +1,108 @@
+# shellcheck shell=sh disable=SC2154 # the variables are those of pod.sh and discover.sh
+# The etcd images of a node. Since Kubernetes 1.32 a node may have no crictl; containerd's ctr is used then.
+
+# Each line holds an image that Rappel has staged or replaced, and its etcd version; the latest is last.
+image_versions=$drafts/image-versions
+
+# Prints the etcd version of an image. A name with only a digest has none, unless it was recorded.
+version_of() {
+  tag=${1%%@*} tag=${tag##*/}
+  case $tag in *:*) tag=${tag#*:} tag=${tag#v} ;; esac
+  case $tag in
+  [0-9]*.[0-9]*.[0-9]*) echo "${tag%%[!0-9.]*}" ;;
+  *) awk -v image="$1" '$1 == image { version = $2 } END { if (version) print version }' "$image_versions" 2>/dev/null ;;
+  esac
+}
+
+# $1 an image, $2 its etcd version
+record_version() { mkdir -p "$drafts" && echo "$1 $2" >> "$image_versions"; }
+
+# Prints an image's name without tag and digest.
+repository_of() {
+  repository=${1%%@*}
+  case ${repository##*/} in *:*) repository=${repository%:*} ;; esac
+  echo "$repository"
+}
+
+# Prints the name under which containerd stores an image.
+qualified() {
+  case $1 in *@*) set -- "$(repository_of "$1")@${1#*@}" ;; esac
+  case $1 in
+  */*) case ${1%%/*} in *[.:]* | localhost) echo "$1" ;; *) echo "docker.io/$1" ;; esac ;;
+  *) echo "docker.io/library/$1" ;;
+  esac
+}
+
+has_crictl() { command -v crictl > /dev/null; }
+
+# Runs crictl or ctr against the kubelet's runtime. $1 the timeout in seconds, or 0 for none
+cri() {
+  seconds=$1 endpoint=$(kubelet_setting containerRuntimeEndpoint)
+  shift
+  timeout "$seconds" crictl ${endpoint:+-r "$endpoint"} "$@"
+}
+containerd_cli() {
+  seconds=$1 endpoint=$(kubelet_setting containerRuntimeEndpoint)
+  shift
+  timeout "$seconds" ctr ${endpoint:+-a "${endpoint#unix://}"} -n k8s.io "$@"
+}
+
+has_image() {
+  if has_crictl; then
+    cri 60 inspecti -q "$1" > /dev/null 2>&1
+  else
+    containerd_cli 60 images ls -q 2>/dev/null | grep -qxF -- "$(qualified "$1")"
+  fi
+}
+
+# Prints the tags that the node has of repository $1, as image names.
+tags_of() {
+  if has_crictl; then cri 60 images | awk '{ print $1 ":" $2 }'; else containerd_cli 60 images ls -q; fi 2>/dev/null |
+    awk -v stored="$(qualified "$1"):" -v written="$1:" \
+      'index($0, stored) == 1 { print written substr($0, length(stored) + 1) }'
+}
+
+# Prints the first non-empty value of a setting in containerd's configuration. containerd 2 writes single quotes.
+containerd_setting() { containerd config dump 2>/dev/null | sed -n "s/^ *$1 = [\"']\([^\"'][^\"']*\)[\"'].*/\1/p" | head -n 1; }
+
+# Runs a command of ctr that contacts a registry, with containerd's proxy and mirrors, which ctr does not inherit.
+# $1 the timeout, $2 and $3 the command, then its arguments
+registry_cli() (
+  daemon=$(systemctl show -p MainPID containerd 2>/dev/null)
+  for variable in $(tr '\0' '\n' 2>/dev/null < "/proc/${daemon#*=}/environ" | grep -i '^\(https\?\|no\)_proxy=[^ ]*$'); do
+    export "${variable?}"
+  done
+  hosts=$(containerd_setting config_path)
+  seconds=$1 group=$2 command=$3
+  shift 3
+  containerd_cli "$seconds" "$group" "$command" ${hosts:+--hosts-dir "${hosts%%:*}"} "$@"
+)
+
+# Sets s to the image that the process was started from: the manifest's, unless the kubelet has not applied it yet.
+running_image() {
+  s=$(image_of "$manifest")
+  t=$(version_of "$s")
+  [ -z "$t" ] || [ "$t" = "$v" ] || s=another
+}
+
+# Reports the images of the same repository on the node, and the installed one with the versions that ran before it.
+images() {
+  if draft_of "$manifest"; then image=$(image_of "$draft"); else image=$(image_of "$manifest"); fi
+  kept=''
+  # Of two images with one version the later counts, so the recorded ones come last.
+  for candidate in $(
+    tags_of "$(repository_of "$image")"
+    awk '{ latest[$2] = $1 } END { for (version in latest) print latest[version] }' "$image_versions" 2>/dev/null |
+      while read -r recorded; do if has_image "$recorded"; then echo "$recorded"; fi; done
+  ); do
+    version=$(version_of "$candidate")
+    [ -n "$version" ] || continue
+    say staged "$version etcd $candidate"
+    if [ "$candidate" != "$image" ] && grep -qsxF -e "$candidate" "$drafts/images"; then
+      case $kept, in *",$version,"*) ;; *) kept=$kept,$version ;; esac
+    fi
+  done
+  version=$(version_of "$image")
+  [ -n "$version" ] || [ "$image" != "$(image_of "$manifest")" ] || version=$v
+  say program "etcd $image ${version:--} ${kept:--} $image"
+}
