@@ -1,0 +1,141 @@
+package dev.rappel.modules.kubernetes;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.DependentUnits;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A host's API server and what it depends on, as reported by {@code api-server.sh}.
+ *
+ * @param clusterId derived from its client CA; empty if that cannot be read
+ * @param localEtcd the etcd processes on the host
+ * @param addresses the host's IP addresses
+ * @param etcdPeers the addresses of the other etcd members that the local one is connected to
+ * @param affectedUnits the units that stop when the target units stop
+ */
+record ApiServerHost(
+        Component server,
+        Map<String, String> flags,
+        Optional<String> clusterId,
+        List<Component> localEtcd,
+        Set<String> addresses,
+        List<String> etcdPeers,
+        Set<String> affectedUnits) {
+    static final String BINARY = "kube-apiserver";
+
+    /** The shell functions that find control plane processes. */
+    static final String FUNCTIONS = ScriptFactory.text(ApiServerHost.class, "processes.sh");
+
+    private static final String SCRIPT =
+            DependentUnits.SCRIPT + FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
+    private static final int CLUSTER_ID_LENGTH = 16;
+
+    /**
+     * A process of the control plane.
+     *
+     * @param supervisor its systemd unit, {@code pod} for a static pod, or {@code other}
+     * @param age the time since its start; empty if it is not running
+     */
+    record Component(String binary, String supervisor, Optional<Duration> age) {
+        static Component parse(String binary, String fields) {
+            String[] field = fields.split(" ", 2);
+            return new Component(
+                    binary,
+                    field[0],
+                    Optional.of(field[1])
+                            .filter(age -> age.matches("[0-9.]+"))
+                            .map(age -> Duration.ofSeconds((long) Double.parseDouble(age))));
+        }
+
+        boolean isStartedBy(Disruption.Target target) {
+            return switch (target) {
+                case Disruption.WholeHost _ -> true;
+                case Disruption.Container(String name) -> supervisor.equals("pod") && name.equals(binary);
+                case Disruption.Unit(String name) -> supervisor.equals(name) || supervisor.equals(name + ".service");
+            };
+        }
+    }
+
+    /** Returns the host's API server, running or not; empty if it has none. */
+    static Optional<ApiServerHost> query(HostAccess host, List<Disruption.Target> targets)
+            throws Failure, InterruptedException {
+        String[] units = targets.stream()
+                .flatMap(target -> target instanceof Disruption.Unit(String name) ? Stream.of(name) : Stream.empty())
+                .toArray(String[]::new);
+        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, units));
+        if (!reply.ok()) {
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "cannot determine whether " + host.name() + " runs a Kubernetes API server")
+                    .evidence(reply.lastLines());
+        }
+        return parse(KeywordLines.parse(reply.out()));
+    }
+
+    static Optional<ApiServerHost> parse(KeywordLines lines) {
+        Map<String, String> flags = new HashMap<>();
+        lines.all("flag")
+                .forEach(
+                        flag -> flags.put(flag.substring(0, flag.indexOf('=')), flag.substring(flag.indexOf('=') + 1)));
+        return lines.first("server")
+                .map(server -> new ApiServerHost(
+                        Component.parse(BINARY, server),
+                        flags,
+                        lines.first("ca").map(digest -> digest.substring(0, CLUSTER_ID_LENGTH)),
+                        lines.all("etcd").stream()
+                                .map(etcd -> Component.parse("etcd", etcd))
+                                .toList(),
+                        Set.copyOf(lines.all("address")),
+                        lines.all("peer"),
+                        Set.copyOf(lines.all("affected"))));
+    }
+
+    /** Whether all etcd endpoints of the API server are on its own host, as kubeadm's stacked topology has it. */
+    boolean usesOnlyLocalEtcd() {
+        String servers = flags.getOrDefault("etcd-servers", "");
+        return !servers.isEmpty()
+                && Stream.of(servers.split(",", -1))
+                        .map(url -> url.replaceFirst("^(?:.*//)?\\[?(.*?)]?(?::[0-9]+)?/?$", "$1"))
+                        .allMatch(host -> host.matches("localhost|127\\..*|::1") || addresses.contains(host));
+    }
+
+    /** Returns the processes on the host without which the API server is not ready, including itself. */
+    List<Component> required() {
+        return Stream.concat(Stream.of(server), usesOnlyLocalEtcd() ? localEtcd.stream() : Stream.empty())
+                .toList();
+    }
+
+    boolean isAffectedBy(List<Disruption.Target> targets) {
+        return required().stream()
+                .anyMatch(component -> affectedUnits.contains(component.supervisor())
+                        || targets.stream().anyMatch(component::isStartedBy));
+    }
+
+    /** Whether the API server or its etcd has started within this time, so that it may still become ready. */
+    boolean hasStartedWithin(Duration time) {
+        return required().stream()
+                .flatMap(component -> component.age().stream())
+                .anyMatch(age -> age.compareTo(time) < 0);
+    }
+
+    /** Whether the two may belong to the same cluster. */
+    boolean mayShareClusterWith(ApiServerHost other) {
+        return clusterId.isEmpty() || other.clusterId.isEmpty() || clusterId.equals(other.clusterId);
+    }
+
+    /** Returns the address at which the host reaches its own API server. */
+    String localAddress() {
+        String bound = flags.getOrDefault("bind-address", "0.0.0.0");
+        return bound.equals("0.0.0.0") || bound.equals("::") ? "127.0.0.1" : bound;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.rappel.modules.kubernetes;
+
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides whether a cluster can spare an API server. Performs no I/O. */
+final class ApiServerRules {
+    private static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
+
+    private ApiServerRules() {}
+
+    /**
+     * The state of one API server.
+     *
+     * @param outlook what a plan expects of it by the time of the interruption
+     */
+    record Status(String name, Readiness readiness, Outlook outlook) {
+        private boolean countsAsReady() {
+            return outlook == Outlook.RECOVERS || (outlook == Outlook.UNCHANGED && !readiness.isUnready());
+        }
+
+        private String describe() {
+            return name + " (" + (outlook == Outlook.STOPPED ? "left stopped by this playbook" : readiness.detail())
+                    + ")";
+        }
+    }
+
+    enum Outlook {
+        UNCHANGED,
+        /** It is not ready, but is starting, or an earlier task starts it. */
+        RECOVERS,
+        /** An earlier task stops it. */
+        STOPPED
+    }
+
+    /**
+     * Allows the interruption of {@code own} if enough of the others are ready, or if nothing is left to protect.
+     *
+     * @param unreachable hosts that may run more API servers
+     * @param minReady how many of the others must be ready; empty for all
+     */
+    static GuardVerdict evaluate(Status own, List<Status> others, List<String> unreachable, Optional<Long> minReady) {
+        List<Status> ready = others.stream().filter(Status::countsAsReady).toList();
+        List<Status> unready =
+                others.stream().filter(other -> !other.countsAsReady()).toList();
+        Value.MapValue seen = new ResultBuilder()
+                .put("ready", names(ready))
+                .put("unready", names(unready))
+                .fields();
+        if (!own.countsAsReady()) {
+            return new GuardVerdict.Allowed(
+                    seen,
+                    true,
+                    List.of(
+                            ready.isEmpty()
+                                    ? "no API server is ready, so the run does not wait for any"
+                                    : "the API server on " + own.describe()
+                                            + " is not ready, so the run does not wait for it"));
+        }
+        if (others.isEmpty() && !unreachable.isEmpty() && minReady.orElse(1L) > 0) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.UNKNOWN_STATE,
+                    "the API server on " + own.name() + " may be the last one; unreachable: "
+                            + String.join(", ", unreachable),
+                    "make those hosts reachable first; " + OVERRIDE,
+                    seen);
+        }
+        if (ready.size() < Math.min(minReady.orElse(Long.MAX_VALUE), others.size())) {
+            return denied(own, ready, unready, seen);
+        }
+        List<String> warnings = new ArrayList<>();
+        if (ready.isEmpty()) {
+            warnings.add(own.name() + " has the only known API server: the API is unavailable while it is down");
+        }
+        for (Status status : Stream.concat(Stream.of(own), others.stream()).toList()) {
+            if (status.outlook() == Outlook.RECOVERS) {
+                warnings.add("the API server on " + status.name() + " is not ready yet; the run waits for it");
+            } else if (status.readiness().state() == Readiness.State.UNKNOWN) {
+                warnings.add("the readiness of the API server on " + status.describe()
+                        + " is unknown; it is assumed to be ready");
+            }
+        }
+        return new GuardVerdict.Allowed(seen, true, warnings);
+    }
+
+    private static GuardVerdict denied(Status own, List<Status> ready, List<Status> unready, Value.MapValue seen) {
+        boolean leftStopped = unready.stream().anyMatch(status -> status.outlook() == Outlook.STOPPED);
+        return new GuardVerdict.Denied(
+                leftStopped ? GuardVerdict.Reason.TOO_FEW_MEMBERS : GuardVerdict.Reason.PEERS_UNHEALTHY,
+                (ready.isEmpty()
+                                ? "the API server on " + own.name() + " is the last one that is ready"
+                                : "another Kubernetes API server is down")
+                        + "; not ready: "
+                        + unready.stream().map(Status::describe).collect(Collectors.joining(", ")),
+                (leftStopped
+                                ? "start each one again in the play that stops it"
+                                : "bring back the API server on " + String.join(", ", names(unready)) + " first")
+                        + "; "
+                        + (ready.isEmpty() ? OVERRIDE : "to go on with fewer: -e kubernetes_min_ready=" + ready.size()),
+                seen);
+    }
+
+    private static List<String> names(List<Status> statuses) {
+        return statuses.stream().map(Status::name).toList();
+    }
+}

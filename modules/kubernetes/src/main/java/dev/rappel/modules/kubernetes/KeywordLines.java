@@ -1,0 +1,25 @@
+package dev.rappel.modules.kubernetes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The output of a script whose lines each hold a keyword, a space and a value. */
+record KeywordLines(Map<String, List<String>> values) {
+    static KeywordLines parse(String output) {
+        return new KeywordLines(output.lines()
+                .map(line -> line.split(" ", 2))
+                .filter(fields -> fields.length == 2)
+                .collect(Collectors.groupingBy(
+                        fields -> fields[0], Collectors.mapping(fields -> fields[1], Collectors.toList()))));
+    }
+
+    List<String> all(String keyword) {
+        return values.getOrDefault(keyword, List.of());
+    }
+
+    Optional<String> first(String keyword) {
+        return all(keyword).stream().findFirst();
+    }
+}

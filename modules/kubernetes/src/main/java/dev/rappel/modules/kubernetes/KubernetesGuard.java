@@ -1,0 +1,33 @@
+package dev.rappel.modules.kubernetes;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps the Kubernetes API available while an API server, its etcd member or its host is interrupted. */
+public final class KubernetesGuard implements ServiceGuard {
+    @Override
+    public String service() {
+        return "Kubernetes";
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+            throws Failure, InterruptedException {
+        Optional<ApiServerHost> server =
+                ApiServerHost.query(host, targets).filter(found -> found.isAffectedBy(targets));
+        if (server.isEmpty()) {
+            return List.of();
+        }
+        return List.of(new GuardedApiServer(
+                host.name(),
+                server.get(),
+                ReadinessProbe.of(host, server.get()).check(),
+                settings.fromVariables(KubernetesSettings.class, host.name())));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.rappel.modules.kubernetes;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.PortReason;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.net.HostHttpClient;
+import dev.rappel.modules.net.RequestTarget;
+import dev.rappel.modules.tls.PemReader;
+import dev.rappel.modules.tls.TlsSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Requests {@code /readyz} of one API server.
+ *
+ * @param name the server's host name, or its address if it is not in the play
+ * @param via the host that sends the request
+ * @param local the API server of {@code via}, which provides the port and a client certificate
+ */
+record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String address) {
+    /** Longer than the 2 s after which the server gives up its own check of etcd. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final Set<Integer> REJECTED = Set.of(401, 403);
+
+    /** Returns the probe of a host's own API server. */
+    static ReadinessProbe of(HostAccess host, ApiServerHost server) {
+        return new ReadinessProbe(host.name(), host, server, server.localAddress());
+    }
+
+    /** Sends the request anonymously, and again with the API server's own client certificate if that is rejected. */
+    Readiness check() throws InterruptedException {
+        Readiness anonymous = check(() -> TlsSettings.of(List.of(), List.of(), Optional.empty(), false));
+        return anonymous.state() == Readiness.State.UNKNOWN
+                ? checkWithCertificate().orElse(anonymous)
+                : anonymous;
+    }
+
+    /**
+     * Polls until the result is acceptable.
+     *
+     * @throws Failure of kind FAILED on timeout
+     */
+    void await(Duration timeout, Predicate<Readiness> acceptable) throws Failure, InterruptedException {
+        Countdown time = new Countdown(timeout);
+        for (Readiness now = check(); !acceptable.test(now); now = check()) {
+            if (time.isOver()) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "the API server on " + name + " is not ready after " + DurationText.print(timeout))
+                        .why(now.detail())
+                        .help("check its log; if it is just slow to start, raise kubernetes_ready_timeout");
+            }
+            via.reportProgress("waiting " + time + " for the API server: " + now.detail());
+            via.pause(POLL_INTERVAL);
+        }
+    }
+
+    private Optional<Readiness> checkWithCertificate() throws InterruptedException {
+        TlsSettings tls;
+        try {
+            tls = TlsSettings.of(
+                    List.of(),
+                    read("kubelet-client-certificate").certificates(),
+                    Optional.of(read("kubelet-client-key").privateKey()),
+                    false);
+        } catch (Failure unreadable) {
+            return Optional.empty();
+        }
+        return Optional.of(check(() -> tls));
+    }
+
+    private PemReader read(String flag) throws Failure, InterruptedException {
+        String path = local.flags().get(flag);
+        return new PemReader(
+                flag,
+                path == null ? new byte[0] : via.read(path, MAX_FILE_BYTES).orElseGet(() -> new byte[0]));
+    }
+
+    private Readiness check(HostHttpClient.Tls tls) throws InterruptedException {
+        String host = address.contains(":") ? "[" + address + "]" : address;
+        RequestTarget target = RequestTarget.of(
+                "https://" + host + ":" + local.flags().getOrDefault("secure-port", "6443") + "/readyz");
+        try {
+            var reply = new HostHttpClient(via, tls).send(target, HostHttpClient.Request.GET, TIMEOUT);
+            if (reply.status() == 200) {
+                return Readiness.READY;
+            }
+            if (REJECTED.contains(reply.status())) {
+                return new Readiness(Readiness.State.UNKNOWN, "/readyz returned " + reply.status());
+            }
+            return new Readiness(
+                    Readiness.State.UNREADY, failedChecks(reply.text()).orElse("/readyz returned " + reply.status()));
+        } catch (IOException e) {
+            return new Readiness(Readiness.State.UNREADY, String.valueOf(e.getMessage()));
+        } catch (Failure failure) {
+            return new Readiness(
+                    failure.is(PortReason.FORWARDING_FORBIDDEN) ? Readiness.State.UNKNOWN : Readiness.State.UNREADY,
+                    failure.is(PortReason.CONNECTION_REFUSED) ? "connection refused" : failure.getMessage());
+        }
+    }
+
+    /** Lists the first failed checks of a response, whose lines read {@code [-]etcd failed: reason withheld}. */
+    private static Optional<String> failedChecks(String body) {
+        List<String> failed = body.lines()
+                .filter(line -> line.startsWith("[-]"))
+                .map(line -> line.substring("[-]".length()).split(" ", 2)[0])
+                .limit(3)
+                .toList();
+        return failed.isEmpty() ? Optional.empty() : Optional.of("failed checks: " + String.join(", ", failed));
+    }
+}

@@ -1,0 +1,45 @@
+# shellcheck shell=sh
+# Describes this host's API server; prints nothing if it has none. $@: units that are about to be interrupted.
+#   server SUPERVISOR AGE     AGE is in seconds, or - if it has no process
+#   flag NAME=VALUE           only flags that hold no secret
+#   ca SHA256                 of its client CA, which identifies the cluster
+#   etcd SUPERVISOR AGE       an etcd process on this host
+#   address ADDRESS           of this host
+#   peer ADDRESS              of an etcd member that the local one is connected to
+#   affected UNIT             a unit that goes down with the interrupted ones
+server=$(processes kube-apiserver | head -n 1)
+pid=${server% *}
+if [ -n "$server" ]; then
+  flags=$(flags_of "$pid")
+  echo "server ${server#* } $(age_of "$pid")"
+else
+  [ -d /etc/kubernetes ] || exit 0
+  manifest=$(manifest_of kube-apiserver)
+  if [ -n "$manifest" ]; then
+    flags=$(sed -n "s/^ *- *[\"']*--\([^\"' ]*\).*/\1/p" "$manifest" 2>/dev/null)
+    echo "server pod -"
+  elif systemctl -q is-enabled kube-apiserver 2>/dev/null; then
+    echo "server kube-apiserver.service -"
+  else
+    exit 0
+  fi
+fi
+echo "$flags" | sed -n 's/^\(bind-address\|secure-port\|etcd-servers\|kubelet-client-certificate\|kubelet-client-key\)=/flag &/p'
+ca=$(echo "$flags" | sed -n 's/^client-ca-file=//p' | tail -n 1)
+for file in "$ca" "/proc/$pid/root$ca"; do
+  if [ -f "$file" ] && [ -r "$file" ]; then
+    echo "ca $(sed '/-----END/q' "$file" | sha256sum | cut -d ' ' -f 1)"
+    break
+  fi
+done
+processes etcd | while read -r etcd supervisor; do
+  echo "etcd $supervisor $(age_of "$etcd")"
+  port=$(flags_of "$etcd" | sed -n 's/^listen-peer-urls=.*://p')
+  ss -Htn state established "( dport = :${port:-2380} )" 2>/dev/null |
+    awk '{ sub(/:[0-9]+$/, "", $4); gsub(/[][]/, "", $4); sub(/^::ffff:/, "", $4); print "peer " $4 }'
+done | sort -u
+ip -o address 2>/dev/null | awk '{ sub(/\/.*/, "", $4); print "address " $4 }'
+for unit; do
+  id=$(systemctl show -p Id -- "$unit" 2>/dev/null)
+  for affected in "${id#Id=}" $(requiring "${id#Id=}"); do echo "affected $affected"; done
+done

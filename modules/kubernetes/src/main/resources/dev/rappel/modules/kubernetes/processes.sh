@@ -1,0 +1,50 @@
+# shellcheck shell=sh
+# Finds the processes of the control plane. Needs no privileges.
+
+# Prints "PID SUPERVISOR" for each process of binary $1. SUPERVISOR is a systemd unit, "pod" for a static pod, or
+# "other". Processes in ordinary pods are workloads of the cluster, and are omitted.
+processes() {
+  # The kernel keeps 15 characters of a name.
+  grep -lsxF -- "$(printf %.15s "$1")" /proc/[0-9]*/comm | while read -r comm; do
+    pid=${comm%/comm} supervisor=other
+    while IFS= read -r line; do
+      case $line in
+      *kubepods*pod*)
+        # A static pod's UID is a hash without dashes.
+        uid=${line##*pod} uid=${uid%%[!0-9a-f]*}
+        if [ ${#uid} = 32 ]; then supervisor=pod; else supervisor=; fi
+        break
+        ;;
+      */user@*.service/*) break ;;
+      *.service*) supervisor=${line%.service*}.service supervisor=${supervisor##*/} ;;
+      esac
+    done 2>/dev/null < "$pid/cgroup"
+    [ -z "$supervisor" ] || echo "${pid##*/} $supervisor"
+  done
+}
+
+# Prints the static pod manifest that runs binary $1. If the manifests are unreadable, it goes by their names.
+manifest_of() {
+  directory=$(sed -n "s/^staticPodPath: *[\"']*\([^\"' ]*\).*/\1/p" /var/lib/kubelet/config.yaml 2>/dev/null)
+  for file in "${directory:-/etc/kubernetes/manifests}"/*; do
+    if [ -r "$file" ]; then
+      grep -qsE "^ *- +[\"']?(/[^ \"']*/)?$1[\"']?[[:space:]]*\$" "$file" || continue
+    else
+      [ "${file##*/}" = "$1.yaml" ] || continue
+    fi
+    echo "$file"
+    return
+  done
+}
+
+# Prints the command line of process $1, with one NAME=VALUE per flag.
+flags_of() {
+  tr '\0' '\n' < "/proc/$1/cmdline" |
+    awk '/^--/ { name = substr($0, 3); if (name ~ /=/) print name; next } name != "" && name !~ /=/ { print name "=" $0; name = "" }'
+}
+
+# Prints how many seconds ago process $1 started.
+age_of() {
+  sed 's/.*) //' "/proc/$1/stat" |
+    awk -v ticks="$(getconf CLK_TCK)" -v up="$(cut -d ' ' -f 1 /proc/uptime)" '{ printf "%.2f\n", up - $20 / ticks }'
+}
