@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs playbooks and shell commands, and asserts their exit status. */
-final class Operator {
+public final class Operator {
     private Operator() {}
 
     /** Runs a playbook without a prompt, and returns its output on one line. */
-    static String run(TestRoll roll, int status, Path playbook, String... arguments) throws Exception {
+    public static String run(TestRoll roll, int status, Path playbook, String... arguments) throws Exception {
         LocalCommand.Result result = roll.rappel(
                 "run",
                 playbook,
@@ -24,14 +24,14 @@ final class Operator {
     }
 
     /** Runs a script as root, stopping at its first error, and returns its output. */
-    static String exec(TestRoll roll, String host, String script) throws Exception {
+    public static String exec(TestRoll roll, String host, String script) throws Exception {
         LocalCommand.Result result = roll.host(host).exec("set -e; PATH=/usr/local/bin:$PATH\n" + script);
         assertThat(result.ok()).as(result.out() + result.err()).isTrue();
         return result.out().strip();
     }
 
     /** Returns the first match of a remedy in a run's output. */
-    static MatchResult remedy(String output, String regex) {
+    public static MatchResult remedy(String output, String regex) {
         return Pattern.compile(regex)
                 .matcher(output)
                 .results()

@@ -128,13 +128,13 @@ public final class TestRoll {
      * Runs a playbook that needs no archive, and kills the run at the first JSON event that
      * matches.
      */
-    void killAt(String event, Path playbook, String... arguments) throws Failure, InterruptedException {
+    public void killAt(String event, Path playbook, String... arguments) throws Failure, InterruptedException {
         List<String> all = new ArrayList<>(List.of("run", playbook.toString(), "-y", "-i", inventory.toString()));
         all.addAll(Arrays.asList(arguments));
         new Command(directory).killAt(event, all);
     }
 
-    LocalCommand.Result resume(String... arguments) throws Failure, InterruptedException {
+    public LocalCommand.Result resume(String... arguments) throws Failure, InterruptedException {
         return new Command(directory)
                 .run(Stream.concat(Stream.of("resume", "-y"), Stream.of(arguments))
                         .toList());

@@ -1,0 +1,43 @@
+package dev.rappel.e2e.kubernetes;
+
+import dev.rappel.e2e.etcd.TestRoll;
+import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.kubeadm.ControlPlane;
+import dev.rappel.lab.process.ProgressListener;
+import java.util.List;
+
+/** A lab whose first three hosts are control plane nodes with stacked etcd. */
+public record KubernetesSite(TestSite site, TestRoll roll) {
+    private static final int NODES = 3;
+
+    /** Starts the lab; hosts beyond the third stay empty. */
+    public static KubernetesSite up(String name, int hosts) throws Exception {
+        TestSite site = TestSite.up(name, hosts, HostOptions.standard());
+        try {
+            TestRoll roll = site.cluster(ClusterSpec.of(NODES, TestSite.OLD).style(ConfigStyle.KUBEADM));
+            ControlPlane.install(site.hosts().subList(0, NODES), roll.directory(), ProgressListener.NO_OP);
+            return new KubernetesSite(site, roll);
+        } catch (Exception e) {
+            site.down();
+            throw e;
+        }
+    }
+
+    /** Starts a client of the first three hosts. */
+    public KubernetesClient client() throws Exception {
+        return client(site.hosts().subList(0, NODES));
+    }
+
+    /** Starts a client of these hosts; the first one's API server must be ready. */
+    public KubernetesClient client(List<LabHost> hosts) throws Exception {
+        return KubernetesClient.start(ControlPlane.kubeconfig(roll.directory()), hosts);
+    }
+
+    public void down() throws Exception {
+        site.down();
+    }
+}
