@@ -60,6 +60,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <packager.version>0.21.0</packager.version>
     <picocli.version>4.7.7</picocli.version>
+    <postgresql.version>42.7.7</postgresql.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <sshj.version>0.40.0</sshj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -192,6 +193,17 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

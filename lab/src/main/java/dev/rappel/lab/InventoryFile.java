@@ -77,13 +77,20 @@ final class InventoryFile {
         Map<String, Object> group = new LinkedHashMap<>();
         group.put("hosts", hosts);
         group.put("vars", common);
+        Map<String, Object> groups = new LinkedHashMap<>();
+        groups.put(lab.cluster().isPresent() ? "etcd" : "hosts", group);
+        Map<String, Object> patroni = new LinkedHashMap<>();
+        lab.patroniHosts().forEach(host -> patroni.put(host.name(), new LinkedHashMap<>()));
+        if (!patroni.isEmpty()) {
+            groups.put("patroni", Map.of("hosts", patroni));
+        }
         DumperOptions options = new DumperOptions();
         options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
         options.setWidth(200);
         return "# The lab "
                 + lab.name()
                 + ", written by rappel lab up; gone with rappel lab down.\n"
-                + new Yaml(options).dump(Map.of(lab.cluster().isPresent() ? "etcd" : "hosts", group));
+                + new Yaml(options).dump(groups);
     }
 
     private static void add(Map<String, Map<String, Object>> hosts, MemberVariables member) {

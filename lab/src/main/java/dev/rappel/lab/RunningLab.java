@@ -5,6 +5,7 @@ import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
+import dev.rappel.lab.patroni.PatroniCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,11 @@ public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> clust
     /** Returns the hosts of the cluster's voting members. */
     public List<LabHost> voterHosts() throws Failure {
         return hosts.targets().subList(0, requireCluster().spec().members());
+    }
+
+    /** Returns the hosts that run Patroni; empty for most labs. */
+    public List<LabHost> patroniHosts() {
+        return hosts.targets().stream().filter(PatroniCluster::runsOn).toList();
     }
 
     /** Queries the cluster's status; empty if the lab has no cluster. */

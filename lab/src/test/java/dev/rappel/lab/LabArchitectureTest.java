@@ -25,6 +25,8 @@ final class LabArchitectureTest {
             .definedBy("dev.rappel.lab.host..")
             .layer("kubeadm")
             .definedBy("dev.rappel.lab.kubeadm..")
+            .layer("patroni")
+            .definedBy("dev.rappel.lab.patroni..")
             .layer("cluster")
             .definedBy("dev.rappel.lab.cluster..")
             .layer("load")
@@ -39,10 +41,12 @@ final class LabArchitectureTest {
             .mayNotAccessAnyLayer()
             .whereLayer("kubeadm")
             .mayOnlyAccessLayers("host", "release", "process")
+            .whereLayer("patroni")
+            .mayOnlyAccessLayers("host", "process")
             .whereLayer("cluster")
             .mayOnlyAccessLayers("kubeadm", "host", "release", "process")
             .whereLayer("lab")
-            .mayOnlyAccessLayers("cluster", "host", "release", "load", "process");
+            .mayOnlyAccessLayers("cluster", "kubeadm", "patroni", "host", "release", "load", "process");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -19,7 +19,8 @@ final class LabText {
         out.println("lab "
                 + lab.name()
                 + ": "
-                + lab.cluster().map(c -> describe(c.spec())).orElse("hosts only"));
+                + lab.cluster().map(c -> describe(c.spec())).orElse("hosts only")
+                + (lab.patroniHosts().isEmpty() ? "" : ", with Patroni"));
         out.println();
         TextTable table = new TextTable("host", "address", "user", "container");
         for (LabHost host : lab.hosts().all()) {

@@ -84,6 +84,9 @@ final class LabUpCommand implements Callable<Integer> {
                     "Also run the Kubernetes API server, controller manager and scheduler, with --config kubeadm.")
     private boolean controlPlane;
 
+    @Option(names = "--patroni", description = "Also run Patroni and PostgreSQL on the cluster's hosts.")
+    private boolean patroni;
+
     @Option(names = "--wal-dir", description = "Put the write-ahead log in a separate directory.")
     private boolean separateWal;
 
@@ -134,6 +137,10 @@ final class LabUpCommand implements Callable<Integer> {
             throw Failure.of(Failure.Kind.USAGE, "--control-plane requires a cluster run by kubelets")
                     .help(hostsOnly == null ? "add --config kubeadm" : "remove --hosts-only");
         }
+        if (patroni && hostsOnly != null) {
+            throw Failure.of(Failure.Kind.USAGE, "--patroni requires an etcd cluster")
+                    .help("remove --hosts-only");
+        }
         if (hostsOnly != null) {
             if (hostsOnly < 1 || hostsOnly > 50) {
                 throw Failure.of(Failure.Kind.USAGE, "--hosts-only " + hostsOnly + " is out of range")
@@ -158,6 +165,7 @@ final class LabUpCommand implements Callable<Integer> {
         }
         LabSpec labSpec = LabSpec.of(lab.name(), hosts.options(), cluster);
         labSpec = controlPlane ? labSpec.with(LabService.CONTROL_PLANE) : labSpec;
+        labSpec = patroni ? labSpec.with(LabService.PATRONI) : labSpec;
         return next == null ? labSpec : labSpec.next(EtcdVersion.parse(next));
     }
 }

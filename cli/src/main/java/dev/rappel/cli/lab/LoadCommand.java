@@ -1,23 +1,28 @@
 package dev.rappel.cli.lab;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.LabCluster;
-import dev.rappel.lab.cluster.LabMember;
+import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.ClientPemFiles;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.LoadSnapshot;
 import dev.rappel.lab.load.LoadSpec;
+import dev.rappel.lab.patroni.RowCounter;
+import dev.rappel.lab.patroni.RowReport;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +36,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Writes and reads through all members, then verifies every acknowledged write.",
-            "Reports acknowledged and failed requests and the longest gaps. Exits with 3 if a write was lost."
+            "Reports acknowledged and failed requests and the longest gaps. Exits with 3 if a write was lost.",
+            "In a lab with Patroni, also inserts rows into PostgreSQL and verifies them."
         },
         footer = {"", "Ctrl-C stops the load early; the writes made so far are still verified."})
 final class LoadCommand implements Callable<Integer> {
@@ -76,23 +82,36 @@ final class LoadCommand implements Callable<Integer> {
         Duration time = LabOptionParser.time("--for", duration);
         RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
         new MemberReachabilityCheck(runningLab.name(), runningLab.requireCluster()).check();
-        LoadReport report;
+        Reports reports;
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
-            report = run(runningLab, time, view.progress());
+            reports = run(runningLab, time, view.progress());
         }
         PrintWriter out = spec.commandLine().getOut();
-        out.print(json ? report.json() + "\n" : report.text());
+        out.print(json ? reports.json() + "\n" : reports.text());
         out.flush();
-        return report.ok() ? 0 : EXIT_WRITE_LOST;
+        return reports.ok() ? 0 : EXIT_WRITE_LOST;
+    }
+
+    /** The report on etcd, and that on PostgreSQL if the lab has Patroni. */
+    private record Reports(LoadReport keys, Optional<RowReport> rows) {
+        boolean ok() {
+            return keys.ok() && rows.map(RowReport::ok).orElse(true);
+        }
+
+        String text() {
+            return keys.text() + rows.map(report -> "\n" + report.text() + "\n").orElse("");
+        }
+
+        String json() {
+            ObjectNode tree = keys.jsonTree();
+            rows.ifPresent(report -> tree.set("rows", report.json()));
+            return tree.toPrettyString();
+        }
     }
 
     private LoadSpec load(LabCluster cluster) {
-        LoadSpec load = LoadSpec.of(cluster.members().stream()
-                        .map(LabMember::clientUrl)
-                        .map(URI::create)
-                        .toList())
-                .threads(writers, readers)
-                .keepKeys(keep);
+        LoadSpec load =
+                LoadSpec.of(cluster.clientUrls()).threads(writers, readers).keepKeys(keep);
         load = rate == null ? load : load.perSecond(rate);
         return cluster.pki().isPresent()
                 ? load.tls(ClientPemFiles.mutual(
@@ -102,22 +121,39 @@ final class LoadCommand implements Callable<Integer> {
                 : load;
     }
 
-    private LoadReport run(RunningLab runningLab, Duration time, ProgressListener progress)
+    private Reports run(RunningLab runningLab, Duration time, ProgressListener progress)
             throws Failure, InterruptedException {
+        List<LabHost> databases = runningLab.patroniHosts();
+        Optional<RowCounter> rows = databases.isEmpty() ? Optional.empty() : Optional.of(RowCounter.start(databases));
         try (LoadClient client = LoadClient.start(load(runningLab.requireCluster()))) {
-            try (ProgressListener.Step step = progress.start("load")) {
-                long end = System.nanoTime() + time.toNanos();
-                while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {
-                    Thread.sleep(POLL_INTERVAL);
-                    requireRunning(runningLab);
-                    step.now(describe(client.snapshot()));
-                }
-                step.done(describe(client.snapshot()));
-            } catch (InterruptedException e) {
-                // Ctrl-C stops the load but still produces the report.
-                return client.stop();
+            watch(
+                    runningLab,
+                    time,
+                    progress,
+                    () -> describe(client.snapshot())
+                            + rows.map(counter -> ", " + counter.acknowledged() + " rows")
+                                    .orElse(""));
+            Optional<RowReport> rowReport =
+                    rows.isPresent() ? Optional.of(rows.get().stop()) : Optional.empty();
+            return new Reports(client.stop(), rowReport);
+        } finally {
+            rows.ifPresent(RowCounter::close);
+        }
+    }
+
+    /** Shows the load's status until the time is up or the user interrupts it. */
+    private static void watch(RunningLab runningLab, Duration time, ProgressListener progress, Supplier<String> status)
+            throws Failure {
+        try (ProgressListener.Step step = progress.start("load")) {
+            long end = System.nanoTime() + time.toNanos();
+            while (System.nanoTime() < end) {
+                Thread.sleep(POLL_INTERVAL);
+                requireRunning(runningLab);
+                step.now(status.get());
             }
-            return client.stop();
+            step.done(status.get());
+        } catch (InterruptedException ignored) {
+            // Ctrl-C stops the load but still produces the report.
         }
     }
 

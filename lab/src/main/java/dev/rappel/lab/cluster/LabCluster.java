@@ -6,6 +6,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +86,11 @@ public final class LabCluster {
     /** Returns the members in host order, voters first. */
     public List<LabMember> members() {
         return placedMembers.stream().map(PlacedMember::member).toList();
+    }
+
+    /** Returns the members' client URLs, in host order. */
+    public List<URI> clientUrls() {
+        return members().stream().map(LabMember::clientUrl).map(URI::create).toList();
     }
 
     /** Returns the CA and this machine's client certificate; empty without TLS. */

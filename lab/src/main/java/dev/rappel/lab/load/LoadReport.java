@@ -1,5 +1,6 @@
 package dev.rappel.lab.load;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,6 +81,11 @@ public record LoadReport(
      * Renders the report as a JSON object, with durations in milliseconds and instants in ISO 8601.
      */
     public String json() {
-        return new ReportJson(this).text();
+        return jsonTree().toPrettyString();
+    }
+
+    /** Returns the object that {@link #json} renders. */
+    public ObjectNode jsonTree() {
+        return new ReportJson(this).tree();
     }
 }

@@ -11,11 +11,7 @@ import java.time.Duration;
 record ReportJson(LoadReport report) {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-    String text() {
-        return tree().toPrettyString();
-    }
-
-    private ObjectNode tree() {
+    ObjectNode tree() {
         ObjectNode top = MAPPER.createObjectNode();
         top.put("verdict", report.verdict().name());
         top.put("began", report.began().toString());
