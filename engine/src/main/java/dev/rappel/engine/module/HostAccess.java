@@ -69,6 +69,14 @@ public interface HostAccess {
     }
 
     /**
+     * Whether the running play has yet to change the host with this name. A role that is moved to such a host may have
+     * to move again.
+     */
+    default boolean isPending(String host) {
+        return false;
+    }
+
+    /**
      * Connects to one of the {@link ModuleCall#excludedHosts} as the same user, for a module whose arguments implement
      * {@link QueriesExcludedHosts}. That host is not locked and must only be read.
      *

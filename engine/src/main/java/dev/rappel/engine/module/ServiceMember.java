@@ -18,6 +18,11 @@ public interface ServiceMember {
     /** Whether the member is currently the leader of its cluster. Returns false if that cannot be determined. */
     boolean isLeader(HostAccess host) throws InterruptedException;
 
+    /** How the member passes on its role if it is the leader. */
+    default Handover handover() {
+        return Handover.TRANSFER;
+    }
+
     /** Whether starting this target starts the member. */
     boolean isStartedBy(Disruption.Target target);
 

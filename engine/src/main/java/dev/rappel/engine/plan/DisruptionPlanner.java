@@ -3,6 +3,7 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RunAs;
@@ -24,6 +25,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -139,7 +141,7 @@ final class DisruptionPlanner {
         /** Maps each host to the index of its first task that interrupts a cluster member. */
         private final Map<String, Integer> firstInterruption = new ConcurrentHashMap<>();
 
-        private final Set<String> leaders = ConcurrentHashMap.newKeySet();
+        private final Map<String, Handover> handovers = new ConcurrentHashMap<>();
         private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
         private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters = new LinkedHashMap<>();
         private final List<Map<String, List<PlannedOutcome>>> outcomes;
@@ -164,14 +166,16 @@ final class DisruptionPlanner {
 
         PlayPlan run(Order order) throws Failure, InterruptedException {
             var _ = parallel.map(List.copyOf(calls.keySet()), this::findMembers);
+            Leaders leaders = new Leaders(handovers);
+            Comparator<String> byRole = Comparator.comparingInt(host -> startsFirst(host) ? -1 : leaders.rank(host));
             List<String> hosts = new ArrayList<>();
             for (String name : partitions.names()) {
                 Set<String> members = Set.copyOf(partitions.hosts(name));
                 List<String> partition =
                         plan.hosts().stream().filter(members::contains).toList();
                 if (plan.rolls() && !firstInterruption.isEmpty()) {
-                    partition = order.tiers(partition).stream()
-                            .flatMap(tier -> tier.stream().sorted(Comparator.comparingInt(this::rank)))
+                    partition = leaders.tiers(order.tiers(partition)).stream()
+                            .flatMap(tier -> tier.stream().sorted(byRole))
                             .toList();
                 }
                 hosts.addAll(partition);
@@ -179,7 +183,7 @@ final class DisruptionPlanner {
                 for (List<String> batch : play.strategy().batches(partition)) {
                     for (String host : batch.stream()
                             .sorted(Comparator.comparingInt((String host) -> firstInterruption.getOrDefault(host, -1))
-                                    .thenComparingInt(this::rank))
+                                    .thenComparing(byRole))
                             .toList()) {
                         simulate(host, serial);
                     }
@@ -198,19 +202,12 @@ final class DisruptionPlanner {
                             .toList());
         }
 
-        /**
-         * Returns the host's sort key. Hosts that start a service without interrupting a member come first, and
-         * leaders come last.
-         */
-        private int rank(String host) {
-            if (firstInterruption.containsKey(host)) {
-                return leaders.contains(host) ? 2 : 1;
-            }
-            return calls.getOrDefault(host, List.of()).stream()
+        /** Whether the host starts a service without interrupting a member, and therefore goes first. */
+        private boolean startsFirst(String host) {
+            return !firstInterruption.containsKey(host)
+                    && calls.getOrDefault(host, List.of()).stream()
                             .flatMap(call -> call.acts().stream())
-                            .anyMatch(Act::startsService)
-                    ? 0
-                    : 1;
+                            .anyMatch(Act::startsService);
         }
 
         private boolean findMembers(String host) throws Failure, InterruptedException {
@@ -222,8 +219,9 @@ final class DisruptionPlanner {
                     if (!finding.members().isEmpty()) {
                         firstInterruption.putIfAbsent(host, call.task());
                     }
-                    if (!finding.leaders().isEmpty()) {
-                        leaders.add(host);
+                    for (AffectedMember leader : finding.leaders()) {
+                        handovers.merge(
+                                host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                     }
                 }
                 findings.put(new Place(host, call.task(), call.iteration()), found);
@@ -301,7 +299,7 @@ final class DisruptionPlanner {
                     case GuardVerdict.Allowed allowed -> summary.warnings.addAll(allowed.warnings());
                     case GuardVerdict.Denied denied
                     when denied.remedy().isEmpty() -> block(place, call, denied.why(), denied.help());
-                    case GuardVerdict.Denied _ -> {}
+                    case GuardVerdict.Denied _ -> summary.handsOver(member, place.task(), serial);
                 }
                 if (certain.size() < stops.size()
                         && !blocked.containsKey(place)
@@ -390,8 +388,22 @@ final class DisruptionPlanner {
         private final SequencedSet<String> warnings = new LinkedHashSet<>();
         private Optional<String> leader = Optional.empty();
 
+        private Optional<Handover> handover = Optional.empty();
+        private final Set<Integer> handoverTasks = new HashSet<>();
+
+        /** Records that the leader passes on its role before a task. */
+        void handsOver(AffectedMember member, int task, boolean serial) {
+            handover = Optional.of(member.member().handover());
+            handoverTasks.add(task);
+            if (!serial && handoverTasks.size() > 1 && handover.get() == Handover.SWITCHOVER) {
+                warnings.add("each task that interrupts " + member.service()
+                        + " may cause its own switchover; with `serial: 1` on the play there is only one");
+            }
+        }
+
         GuardedCluster toPlan(AffectedMember.ClusterKey key) {
-            return new GuardedCluster(key.service(), key.id(), List.copyOf(hosts), leader, List.copyOf(warnings));
+            return new GuardedCluster(
+                    key.service(), key.id(), List.copyOf(hosts), leader, handover, List.copyOf(warnings));
         }
     }
 }

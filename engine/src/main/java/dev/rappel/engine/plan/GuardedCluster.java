@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.module.Handover;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,10 +11,16 @@ import java.util.Optional;
  * @param id the cluster's identity; empty if the guard could not query it
  * @param hosts the hosts whose members are interrupted, in the expected order
  * @param leader the host among them that leads the cluster
+ * @param handover how the leader passes on its role first; empty if it keeps the role
  * @param warnings what the operator must know before approving
  */
 public record GuardedCluster(
-        String service, Optional<String> id, List<String> hosts, Optional<String> leader, List<String> warnings) {
+        String service,
+        Optional<String> id,
+        List<String> hosts,
+        Optional<String> leader,
+        Optional<Handover> handover,
+        List<String> warnings) {
     public GuardedCluster {
         hosts = List.copyOf(hosts);
         warnings = List.copyOf(warnings);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Queries every service guard for the members that a disruption in a play takes down. */
 public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
@@ -43,13 +44,20 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 guard.requireDataSurvives(host, targets, settings);
             }
         }
-        return find(targets, host, ready.privileges(), settings);
+        return find(calls.modules().guards(), targets, host, ready.privileges(), settings);
     }
 
-    /** All members on a host, for ordering hosts before their tasks are evaluated. */
-    public List<AffectedMember> allOn(HostAccess host, RunAs privileges) throws Failure, InterruptedException {
+    /** All members of the selected services on a host, for ordering hosts before their tasks are evaluated. */
+    public List<AffectedMember> allOn(HostAccess host, RunAs privileges, Predicate<String> services)
+            throws Failure, InterruptedException {
         return find(
-                List.of(new Disruption.WholeHost()), host, privileges, new Settings(List.of(), _ -> Optional.empty()));
+                calls.modules().guards().stream()
+                        .filter(guard -> services.test(guard.service()))
+                        .toList(),
+                List.of(new Disruption.WholeHost()),
+                host,
+                privileges,
+                new Settings(List.of(), _ -> Optional.empty()));
     }
 
     /** The disruptions of an act that service guards must allow. */
@@ -65,13 +73,17 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     }
 
     private List<AffectedMember> find(
-            List<Disruption.Target> targets, HostAccess host, RunAs privileges, GuardSettings settings)
+            List<ServiceGuard> guards,
+            List<Disruption.Target> targets,
+            HostAccess host,
+            RunAs privileges,
+            GuardSettings settings)
             throws Failure, InterruptedException {
         if (targets.isEmpty() || play.allowOutage()) {
             return List.of();
         }
         List<AffectedMember> found = new ArrayList<>();
-        for (ServiceGuard guard : calls.modules().guards()) {
+        for (ServiceGuard guard : guards) {
             for (ServiceMember member : guard.affectedMembers(host, targets, settings)) {
                 found.add(new AffectedMember(guard.service(), member, host.name(), privileges));
             }

@@ -5,15 +5,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Serializes a plan as JSON, for both plan files and machine-readable output. */
 public final class PlanJson {
@@ -105,6 +108,8 @@ public final class PlanJson {
         cluster.id().ifPresent(id -> node.put("id", id));
         list(node, "hosts", cluster.hosts());
         cluster.leader().ifPresent(leader -> node.put("leader", leader));
+        cluster.handover()
+                .ifPresent(handover -> node.put("handover", handover.name().toLowerCase(Locale.ROOT)));
         list(node, "warnings", cluster.warnings());
         return node;
     }
@@ -229,6 +234,10 @@ public final class PlanJson {
                 Optional.ofNullable(node.path("id").textValue()),
                 strings(node.path("hosts")),
                 Optional.ofNullable(node.path("leader").textValue()),
+                Stream.of(Handover.values())
+                        .filter(handover -> handover.name()
+                                .equalsIgnoreCase(node.path("handover").asText()))
+                        .findFirst(),
                 strings(node.path("warnings")));
     }
 

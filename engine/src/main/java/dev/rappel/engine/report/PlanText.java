@@ -119,7 +119,12 @@ public final class PlanText {
                 cluster.service() + cluster.id().map(id -> " cluster " + id).orElse("");
         String order = cluster.hosts().size() == 1 ? "interrupts " : "one member at a time: ";
         String leader = cluster.leader()
-                .map(host -> "; " + host + " transfers leadership first")
+                .flatMap(host -> cluster.handover()
+                        .map(handover -> "; " + host
+                                + switch (handover) {
+                                    case TRANSFER -> " transfers leadership first";
+                                    case SWITCHOVER -> " switches over first";
+                                }))
                 .orElse("");
         lines.add("  " + style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader));
         cluster.warnings()

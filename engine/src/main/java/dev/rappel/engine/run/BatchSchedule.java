@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.IncludeConditionEvaluator;
+import dev.rappel.engine.plan.Leaders;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
@@ -93,14 +94,9 @@ final class BatchSchedule {
 
     private List<String> nextWave() throws InterruptedException {
         List<String> waiting = hosts.stream().filter(deferred::containsKey).toList();
-        List<Boolean> leads = waiting.size() == 1
-                ? List.of(false)
-                : context.parallel().each(waiting, host -> guards.anyLeads(interruptions.requestedBy(host)));
-        List<String> followersFirst = IntStream.range(0, waiting.size())
-                .boxed()
-                .sorted(Comparator.comparing(leads::get))
-                .map(waiting::get)
-                .toList();
+        Leaders leaders = guards.leaders(waiting.size() == 1 ? List.of() : waiting, interruptions::requestedBy);
+        List<String> followersFirst =
+                waiting.stream().sorted(Comparator.comparingInt(leaders::rank)).toList();
         List<String> wave = new ArrayList<>();
         List<AffectedMember> taken = new ArrayList<>();
         for (String host : followersFirst) {

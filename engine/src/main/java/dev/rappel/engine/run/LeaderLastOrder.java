@@ -2,25 +2,27 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.Leaders;
 import dev.rappel.engine.plan.StrategyHostSorter;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the leader of a guarded cluster out of the next batch of a rolling play while any of its
- * followers is pending, and moves hosts that start a stopped member to the front. Only candidates
- * for the next batch are queried, and only in plays that may interrupt a member.
+ * followers is pending, and moves hosts that start a stopped member to the front. Unless a switchover
+ * is planned, only candidates for the next batch are queried, and only in plays that may interrupt a member.
  */
 final class LeaderLastOrder {
     private final PlayGuards guards;
 
     private final PlannedInterruptions planned;
 
-    private final Map<String, List<AffectedMember>> members = new HashMap<>();
+    private final Map<String, List<AffectedMember>> members = new ConcurrentHashMap<>();
 
     LeaderLastOrder(PlayGuards guards) {
         this.guards = guards;
@@ -34,25 +36,38 @@ final class LeaderLastOrder {
 
     /**
      * Adjusts the order chosen by the strategy. Hosts that match the strategy's {@code last} condition stay at the
-     * end.
+     * end, except as {@link Leaders#tiers} describes.
      */
     List<String> apply(StrategyHostSorter.Decided decided, int batchSize) throws InterruptedException {
         if (planned.isEmpty()) {
             return decided.hosts();
         }
         List<String> order = new ArrayList<>();
-        for (List<String> tier : decided.tiers()) {
-            List<String> leaders = new ArrayList<>();
+        for (List<String> tier : tiers(decided)) {
+            Map<String, Integer> postponed = new LinkedHashMap<>();
             for (String host : tier.stream()
                     .sorted(Comparator.comparing(other -> !planned.startsFirst(other)))
                     .toList()) {
-                boolean postpone =
-                        order.size() < batchSize && planned.hasPeerIn(tier, host) && guards.anyLeads(membersOn(host));
-                (postpone ? leaders : order).add(host);
+                int rank = order.size() < batchSize && planned.hasPeerIn(tier, host)
+                        ? guards.leaders(List.of(host), this::membersOn).rank(host)
+                        : 0;
+                if (rank == 0) {
+                    order.add(host);
+                } else {
+                    postponed.put(host, rank);
+                }
             }
-            order.addAll(leaders);
+            postponed.entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue())
+                    .forEach(leader -> order.add(leader.getKey()));
         }
         return order;
+    }
+
+    private List<List<String>> tiers(StrategyHostSorter.Decided decided) throws InterruptedException {
+        return decided.last().isEmpty() || !planned.hasSwitchover()
+                ? decided.tiers()
+                : guards.leaders(decided.hosts(), this::membersOn).tiers(decided.tiers());
     }
 
     private List<AffectedMember> membersOn(String host) throws InterruptedException {
@@ -66,7 +81,10 @@ final class LeaderLastOrder {
                         guards.context()
                                 .stop()
                                 .interruptibly(() -> guards.finder()
-                                        .allOn(guards.host(guards.placeOf(host), host, privileges), privileges)));
+                                        .allOn(
+                                                guards.host(guards.placeOf(host), host, privileges),
+                                                privileges,
+                                                service -> planned.mayInterrupt(host, service))));
             } catch (Failure unknown) {
                 // The order is only a preference: the guard still transfers leadership.
                 members.put(host, List.of());

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,10 +27,17 @@ final class PlannedInterruptions {
     private final Set<String> undecided = new HashSet<>();
 
     private final Map<String, Integer> lastStart;
+    private final Map<String, Set<String>> services = new HashMap<>();
+    private final boolean switchover;
 
     PlannedInterruptions(Play play, PlayPlan plan, Modules modules) {
         this.lastStart = plan.startsFirst();
+        this.switchover = plan.clusters().stream()
+                .anyMatch(cluster -> cluster.handover().equals(Optional.of(Handover.SWITCHOVER)));
         for (GuardedCluster cluster : plan.clusters()) {
+            cluster.hosts()
+                    .forEach(host ->
+                            services.computeIfAbsent(host, _ -> new HashSet<>()).add(cluster.service()));
             cluster.hosts()
                     .forEach(host ->
                             peers.computeIfAbsent(host, _ -> new HashSet<>()).addAll(cluster.hosts()));
@@ -50,6 +59,16 @@ final class PlannedInterruptions {
     /** Whether the play has no planned or possible interruptions. */
     boolean isEmpty() {
         return peers.isEmpty() && undecided.isEmpty();
+    }
+
+    /** Whether the plan includes a switchover. */
+    boolean hasSwitchover() {
+        return switchover;
+    }
+
+    /** Whether the play may interrupt this service on the host. */
+    boolean mayInterrupt(String host, String service) {
+        return undecided.contains(host) || services.getOrDefault(host, Set.of()).contains(service);
     }
 
     /** Whether the host led its cluster when the plan was made. */

@@ -2,18 +2,24 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.Leaders;
 import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 
 /** The service guards of one partition of a play during a run. */
 record PlayGuards(
@@ -39,20 +45,29 @@ record PlayGuards(
         return new Event.TaskPlace(plan.number(), 0, 0, host, "service guard");
     }
 
-    /** Whether one of the members leads its cluster now; false if that is unknown. */
-    boolean anyLeads(List<AffectedMember> members) throws InterruptedException {
-        for (AffectedMember member : members) {
-            try {
-                if (context.stop()
-                        .interruptibly(() -> member.member()
-                                .isLeader(host(placeOf(member.host()), member.host(), member.privileges())))) {
-                    return true;
+    /** Queries which of the hosts lead a cluster now. A host whose role is unknown counts as a follower. */
+    Leaders leaders(List<String> hosts, Parallel.SteadyWork<String, List<AffectedMember>> membersOn)
+            throws InterruptedException {
+        Map<String, Handover> handovers = new ConcurrentHashMap<>();
+        var _ = context.parallel().each(hosts, host -> {
+            for (AffectedMember member : membersOn.of(host)) {
+                if (leads(member)) {
+                    handovers.merge(host, member.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                 }
-            } catch (Failure unreachable) {
-                // The host's next task reports it.
             }
+            return host;
+        });
+        return new Leaders(handovers);
+    }
+
+    private boolean leads(AffectedMember member) throws InterruptedException {
+        try {
+            return context.stop()
+                    .interruptibly(() ->
+                            member.member().isLeader(host(placeOf(member.host()), member.host(), member.privileges())));
+        } catch (Failure unreachable) {
+            return false; // The host's next task reports it.
         }
-        return false;
     }
 
     /**

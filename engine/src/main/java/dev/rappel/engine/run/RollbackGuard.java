@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.text.Failure;
@@ -66,6 +67,9 @@ final class RollbackGuard implements AutoCloseable {
                                     guards.host(change.place(), member.host(), member.privileges()),
                                     denied.remedy().get());
                 } catch (Failure failure) {
+                    if (member.member().handover() == Handover.SWITCHOVER) {
+                        throw refusal(change, denied); // a failover in its place could lose writes
+                    }
                     // The cluster can spare the member: an election is better than no rollback.
                     guards.context()
                             .emit(new Event.Progress(guards.context().now(), change.place(), failure.getMessage()));

@@ -9,11 +9,13 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.HostAccessWithPeers;
 import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The {@code HostAccess} implementation that modules use during a run. */
 final class TaskHostAccess extends HostAccessWithPeers {
@@ -71,6 +73,18 @@ final class TaskHostAccess extends HostAccessWithPeers {
     @Override
     public ScriptResult run(Script script) throws Failure, InterruptedException {
         return expiry.isPresent() ? expiry.get().run(super::run, script) : super.run(script);
+    }
+
+    @Override
+    public boolean isPending(String host) {
+        boolean planned = context.state().plan().plays().get(place.play()).tasks().stream()
+                .flatMap(task -> task.iterations(host).stream())
+                .anyMatch(PlannedOutcome::mayChange);
+        return planned
+                && Stream.concat(
+                                context.changes().committed(host).stream(),
+                                context.changes().begun(host).stream().filter(StartedChange::disrupts))
+                        .noneMatch(change -> change.place().play() == place.play());
     }
 
     @Override

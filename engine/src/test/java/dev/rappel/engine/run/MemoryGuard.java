@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ServiceGuard;
@@ -11,7 +12,9 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
  * Guards a service on {@link MemoryHosts}. The key {@code member} names a host's cluster, {@code
  * db=down} marks the member as down, and {@code leader} as the leader. A cluster spares one member. The key
  * {@code twin} names the cluster of a second member on the host, in the unit {@code twin}. Both members require
- * every other unit.
+ * every other unit. The key {@code primary} marks the twin as its cluster's leader, which needs a switchover.
  */
 final class MemoryGuard implements ServiceGuard {
     private static final Act TRANSFER = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer");
@@ -96,7 +99,16 @@ final class MemoryGuard implements ServiceGuard {
 
         @Override
         public boolean isLeader(HostAccess host) {
-            return hosts.of(host.name()).containsKey("leader");
+            return hosts.of(host.name()).containsKey(role());
+        }
+
+        private String role() {
+            return unit.equals("twin") ? "primary" : "leader";
+        }
+
+        @Override
+        public Handover handover() {
+            return unit.equals("twin") ? Handover.SWITCHOVER : Handover.TRANSFER;
         }
 
         @Override
@@ -121,9 +133,13 @@ final class MemoryGuard implements ServiceGuard {
 
         @Override
         public void prepare(HostAccess host, Act remedy) {
-            calls.add(host.name() + " transfer");
-            hosts.of(host.name()).remove("leader");
-            hosts.of(peers(host).getFirst()).put("leader", "yes");
+            calls.add(host.name() + " " + handover().name().toLowerCase(Locale.ROOT));
+            hosts.of(host.name()).remove(role());
+            String successor = Stream.of("h1", "h2", "h3")
+                    .filter(other -> !other.equals(host.name()))
+                    .min(Comparator.comparing(host::isPending))
+                    .orElseThrow();
+            hosts.of(successor).put(role(), "yes");
         }
 
         @Override

@@ -1,8 +1,10 @@
 package dev.rappel.engine.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -56,7 +58,12 @@ final class ServiceGuardTest {
                         "h2 ACT", "h2 back", "h3 ACT", "h3 back", "h1 ACT", "h1 transfer", "h1 ACT", "h1 back");
         assertThat(plan().clusters())
                 .containsExactly(new GuardedCluster(
-                        "db", Optional.of("a"), List.of("h2", "h3", "h1"), Optional.of("h1"), List.of()));
+                        "db",
+                        Optional.of("a"),
+                        List.of("h2", "h3", "h1"),
+                        Optional.of("h1"),
+                        Optional.of(Handover.TRANSFER),
+                        List.of()));
     }
 
     @ParameterizedTest
@@ -72,6 +79,32 @@ final class ServiceGuardTest {
         assertThat(trial.run(play(strategy, RESTART)).failure()).isEmpty();
 
         assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h1 put pid=new", "h3 put pid=new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "  serial: 1\n",
+                "  serial: 2\n",
+                "  strategy: {serial: 1, last: inventory_hostname == 'h2'}\n"
+            })
+    void on_shared_hosts_each_role_moves_once_and_the_switchover_is_last(String strategy) throws Exception {
+        trial.putEverywhere("twin", "b");
+        trial.hosts.of("h1").remove("leader");
+        trial.hosts.of("h1").put("primary", "yes");
+        trial.hosts.of("h2").put("leader", "yes");
+
+        assertThat(trial.run(play(strategy, RESTART_BOTH)).failure()).isEmpty();
+
+        assertThat(guard.calls)
+                .filteredOn(call -> call.endsWith("transfer") || call.endsWith("switchover"))
+                .containsExactly("h2 transfer", "h1 switchover");
+        assertThat(plan().clusters())
+                .extracting(GuardedCluster::hosts, GuardedCluster::handover)
+                .containsExactly(
+                        tuple(List.of("h3", "h2", "h1"), Optional.of(Handover.TRANSFER)),
+                        tuple(List.of("h3", "h2", "h1"), Optional.of(Handover.SWITCHOVER)));
     }
 
     @Test

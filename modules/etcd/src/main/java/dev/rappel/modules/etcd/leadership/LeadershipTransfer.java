@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Transfers leadership from a member to the most suitable voter.
@@ -70,7 +71,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
             if (leader.isEmpty()) {
                 return Optional.empty(); // leadership has already moved
             }
-            MemberReport.Answered successor = chooseSuccessor(state, host.name(), wanted)
+            MemberReport.Answered successor = chooseSuccessor(state, host.name(), wanted, host::isPending)
                     .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "leadership stays on " + host.name())
                             .why("no other voter is healthy")
                             .help("start the other members first"));
@@ -153,17 +154,18 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
 
     /**
      * Chooses the next leader among the healthy voters without corrupt data, preferring the wanted
-     * version and then the highest applied index.
+     * version, then a host that is not pending, and then the highest applied index.
      */
     static Optional<MemberReport.Answered> chooseSuccessor(
-            ClusterState state, String leader, Optional<VersionNumber> wanted) {
+            ClusterState state, String leader, Optional<VersionNumber> wanted, Predicate<String> pending) {
         Comparator<MemberReport.Answered> best = Comparator.comparing((MemberReport.Answered a) ->
                 wanted.filter(w -> isOf(a.status().version(), w)).isPresent());
         return state.answered().stream()
                 .filter(a ->
                         !a.host().equals(leader) && a.isHealthy() && !a.status().learner())
                 .filter(a -> !state.alarms().contains(new MemberAlarm(a.status().id(), MemberAlarm.CORRUPT)))
-                .max(best.thenComparingLong(a -> a.status().raftApplied()));
+                .max(best.thenComparing(a -> !pending.test(a.host()))
+                        .thenComparingLong(a -> a.status().raftApplied()));
     }
 
     private static boolean isOf(String running, VersionNumber wanted) {

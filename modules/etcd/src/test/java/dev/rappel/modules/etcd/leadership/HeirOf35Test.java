@@ -34,7 +34,7 @@ final class HeirOf35Test {
     }
 
     private static String heir(ClusterState state) {
-        return LeadershipTransfer.chooseSuccessor(state, "h3", VersionNumber.parse("3.4.45"))
+        return LeadershipTransfer.chooseSuccessor(state, "h3", VersionNumber.parse("3.4.45"), _ -> false)
                 .orElseThrow()
                 .host();
     }
