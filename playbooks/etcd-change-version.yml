@@ -23,6 +23,11 @@
       run_once: true
       register: first
 
+    - name: Check Patroni's etcd API for all steps
+      patroni.supports_etcd:
+        from: "{{first.from}}"
+        to: "{{etcd_target}}"
+
     # A play orders its hosts by these facts even if all its tasks are skipped.
     - name: Find the leader and the members that are down
       etcd.member:

@@ -1,5 +1,6 @@
 # Updates the packages on the etcd hosts and reboots those that need it: one host at a time, leader last. Right before
 # each reboot Rappel checks that the cluster can spare the member, and it moves on only once the member serves again.
+# If the hosts also run Patroni, its primary goes last of all and switches over first.
 #
 #   rappel plan etcd-reboot-hosts.yml -i INVENTORY
 #

@@ -23,6 +23,11 @@
         fail_msg: this playbook installs {{etcd_to}}; omit etcd_target, or set it to a {{etcd_to}} patch release
       run_once: true
 
+    - name: Check Patroni's etcd API
+      patroni.supports_etcd:
+        from: "{{etcd_from}}"
+        to: "{{etcd_to}}"
+
     - name: Run the preflight checks for {{etcd_to}}
       etcd.preflight:
         from: "{{etcd_from}}"
@@ -38,6 +43,12 @@
       etcd.health:
       run_once: true
       register: health
+
+    - name: Check Patroni's etcd authentication
+      patroni.supports_etcd:
+        from: "{{health.oldest}}"
+        to: "{{step.version}}"
+        authentication: "{{step.authentication}}"
 
     - name: Stage the {{etcd_to}} binaries
       etcd.binary:

@@ -62,8 +62,14 @@ final class ManualFactsTest {
     }
 
     @Test
-    void every_playbook_and_variable_is_on_the_page_of_etcd() throws IOException {
-        String page = Files.readString(ManualTest.TOP.resolve("docs/etcd.md"));
+    void every_playbook_and_variable_is_on_the_page_of_a_service() throws IOException {
+        StringBuilder pages = new StringBuilder();
+        for (Path file : ManualTest.files("docs", ".md").toList()) {
+            if (file.getFileName().toString().matches("(etcd|kubernetes|patroni)\\.md")) {
+                pages.append(Files.readString(file));
+            }
+        }
+        String page = pages.toString();
         Set<String> variables = new TreeSet<>();
         Modules.installed().all().stream()
                 .flatMap(module -> module.arguments().stream())

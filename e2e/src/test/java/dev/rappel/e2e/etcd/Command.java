@@ -37,7 +37,7 @@ public record Command(Path directory) {
     }
 
     /** Runs {@code rappel} with these arguments to completion, and prints its output. */
-    LocalCommand.Result run(List<String> arguments) throws Failure, InterruptedException {
+    public LocalCommand.Result run(List<String> arguments) throws Failure, InterruptedException {
         LocalCommand.Result result = LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
                 .in(directory)
                 .with("RAPPEL_STATE", directory.resolve("state").toString())

@@ -10,8 +10,10 @@ import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.e2e.etcd.sweep.SweepOperator.Outcome;
 import dev.rappel.e2e.etcd.sweep.SweepScenario.Trait;
+import dev.rappel.e2e.patroni.TestPatroni;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.patroni.RowReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,7 @@ final class SweepChecks {
     /** Removes what an earlier trial left and a new cluster would inherit. */
     static void removeLeftovers(List<LabHost> hosts) throws Exception {
         for (LabHost host : hosts) {
+            host.exec(TestPatroni.DISABLE);
             host.exec("rm -rf /var/lib/rappel; " + LEFTOVERS.strip() + " | xargs -r rm -rf");
         }
     }
@@ -71,6 +74,13 @@ final class SweepChecks {
         } catch (AssertionError | Failure broken) {
             findings.add(
                     promise + ": " + String.valueOf(broken.getMessage()).strip().replaceAll("\\s+", " "));
+        }
+    }
+
+    /** No acknowledged row was lost, and the primary has moved at most once. */
+    void rows(RowReport report) {
+        if (!report.ok() || report.primaryChanges() > 1) {
+            findings.add("rows: " + report.text());
         }
     }
 

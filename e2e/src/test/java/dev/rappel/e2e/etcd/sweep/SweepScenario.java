@@ -27,6 +27,8 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
         DEGRADED,
         /** The scenario uses the host {@code etcd4}. */
         FOURTH_HOST,
+        /** The first three hosts run Patroni, whose rows are counted too. */
+        PATRONI,
         /** The scenario is skipped where etcd 3.4.45 is not available. */
         NEEDS_LAST_34
     }

@@ -4,6 +4,7 @@ import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.DEGRADED;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.FOURTH_HOST;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.NEEDS_LAST_34;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.OUTAGE;
+import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.PATRONI;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.REPEATS;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.ROLLS_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.e2e.etcd.sweep.SweepScenario.Preparation;
 import dev.rappel.e2e.etcd.sweep.SweepScenario.Stage;
+import dev.rappel.e2e.patroni.TestPatroni;
 import dev.rappel.lab.cluster.CertificateAuthority;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
@@ -60,6 +62,9 @@ final class SweepScenarios {
             SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK),
             SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
             SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
+            SweepScenario.of("patroni-rolling-restart/raised", site -> changeMaxConnections(site, 150), PATRONI),
+            SweepScenario.of("patroni-rolling-restart/lowered", site -> changeMaxConnections(site, 50), PATRONI),
+            SweepScenario.of("patroni-health", SweepScenarios::patroniHealth, PATRONI),
             SweepScenario.of("etcd-defrag", SweepScenarios::defrag),
             SweepScenario.of("etcd-tune", SweepScenarios::tune),
             SweepScenario.of("etcd-rolling-restart/changed", SweepScenarios::restartChanged),
@@ -305,6 +310,21 @@ final class SweepScenarios {
         Map<String, String> before = roll.processes();
         // The sweep itself may stop one of the other members.
         return Stage.of(roll, () -> assertThat(roll.processes()).containsEntry("etcd1", before.get("etcd1")));
+    }
+
+    private static Stage changeMaxConnections(TestSite site, int value) throws Exception {
+        TestPatroni patroni = TestPatroni.create(site, ClusterSpec.of(3, V3_6_14));
+        patroni.changeParameters("\"max_connections\": " + value);
+        return Stage.of(patroni.roll(), () -> {
+            assertThat(patroni.sqlEverywhere("show max_connections")).containsOnly(Integer.toString(value));
+            patroni.awaitStreaming(2);
+        });
+    }
+
+    private static Stage patroniHealth(TestSite site) throws Exception {
+        TestPatroni patroni = TestPatroni.create(site, ClusterSpec.of(3, V3_6_14));
+        List<String> before = patroni.startTimes();
+        return Stage.of(patroni.roll(), () -> assertThat(patroni.startTimes()).isEqualTo(before));
     }
 
     private static TestRoll plain(TestSite site) throws Exception {

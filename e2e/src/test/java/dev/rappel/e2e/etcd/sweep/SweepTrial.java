@@ -14,6 +14,7 @@ import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.patroni.RowCounter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,6 +79,9 @@ final class SweepTrial {
     Result play(List<SweepMove> moves, SweepMoment moment) throws Exception {
         List<String> original = intended;
         LoadReport report;
+        Optional<RowCounter> rows = scenario.has(Trait.PATRONI)
+                ? Optional.of(RowCounter.start(site.hosts().subList(0, 3)))
+                : Optional.empty();
         try (LoadClient client = LoadClient.start(stage.load().threads(2, 0).perSecond(WRITES_PER_SECOND))) {
             checks.verify("run", () -> {
                 if (SweepMove.AFTER_KILL.containsAll(moves)) {
@@ -88,6 +92,11 @@ final class SweepTrial {
             });
             awaitWrite(client);
             report = client.stop();
+            if (rows.isPresent()) {
+                checks.rows(rows.get().stop());
+            }
+        } finally {
+            rows.ifPresent(RowCounter::close);
         }
         checks.verify(
                 "writes",

@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,15 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                             new ValueType.Items(ValueType.Simple.TEXT),
                             "The rewrites that will be applied to the members' configuration."),
                     new DeclaredOutput(
-                            "left", ValueType.Simple.WHOLE, "How many members do not run the target version yet."));
+                            "left", ValueType.Simple.WHOLE, "How many members do not run the target version yet."),
+                    new DeclaredOutput(
+                            "version",
+                            ValueType.Simple.TEXT,
+                            "The target version, with the release's patch if it is known."),
+                    new DeclaredOutput(
+                            "authentication",
+                            ValueType.Simple.BOOL,
+                            "False if authentication is known to be disabled."));
 
     private final MemberDiscovery discovery;
     private final LocalReleaseCache releases;
@@ -142,6 +151,8 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
         return new ResultBuilder()
                 .put("rewrites", rewrites(state, call))
                 .put("left", PreflightChecks.left(state.situation, call.args()))
+                .put("version", state.situation.target(call.args().to()).written())
+                .put("authentication", state.situation.authStatus() != AuthStatus.OFF)
                 .fields();
     }
 

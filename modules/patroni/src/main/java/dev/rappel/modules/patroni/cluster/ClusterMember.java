@@ -1,0 +1,72 @@
+package dev.rappel.modules.patroni.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A member as {@code GET /cluster} lists it.
+ *
+ * @param status its own view; empty if it did not answer
+ */
+public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status) {
+    public String name() {
+        return listing.path("name").asText();
+    }
+
+    /** Whether it holds the leader key. */
+    public boolean isLeader() {
+        return Set.of("leader", "standby_leader").contains(listing.path("role").asText());
+    }
+
+    /** Whether Patroni has recorded it as a synchronous standby. */
+    public boolean isSynchronous() {
+        return Set.of("sync_standby", "quorum_standby")
+                .contains(listing.path("role").asText());
+    }
+
+    public boolean isRunning() {
+        return status.filter(PatroniStatus::isRunning).isPresent();
+    }
+
+    public boolean hasScheduledRestart() {
+        return listing.has("scheduled_restart");
+    }
+
+    public boolean isRestartPending() {
+        return status.filter(PatroniStatus::pendingRestart).isPresent();
+    }
+
+    /** Whether its tags and its watchdog allow a promotion. */
+    public boolean mayBePromoted() {
+        return !hasTag("nofailover")
+                && failoverPriority() > 0
+                && status.filter(PatroniStatus::watchdogFailed).isEmpty();
+    }
+
+    public int failoverPriority() {
+        return listing.at("/tags/failover_priority").asInt(1);
+    }
+
+    /** Whether its tags allow it to become a synchronous standby. */
+    public boolean mayBeSynchronous() {
+        return !hasTag("nosync") && listing.at("/tags/sync_priority").asInt(1) > 0;
+    }
+
+    /** Whether it is meant to stream, rather than to restore WAL from an archive. */
+    public boolean shouldStream() {
+        return !isLeader() && !hasTag("nostream");
+    }
+
+    /** The member that it is meant to stream from, if that is not simply the leader. */
+    public Optional<String> source() {
+        return Optional.ofNullable(listing.at("/tags/replicatefrom").textValue())
+                .filter(_ -> !isLeader());
+    }
+
+    /** Like Patroni, takes any value but false, 0 and an empty string as set. */
+    private boolean hasTag(String name) {
+        JsonNode tag = listing.path("tags").path(name);
+        return tag.isTextual() ? !tag.asText().isEmpty() : tag.asBoolean();
+    }
+}

@@ -1,0 +1,156 @@
+package dev.rappel.modules.patroni.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.net.HostHttpClient;
+import dev.rappel.modules.net.HttpReply;
+import dev.rappel.modules.net.RequestTarget;
+import dev.rappel.modules.patroni.host.PatroniConfig;
+import dev.rappel.modules.patroni.host.PatroniProcess;
+import dev.rappel.modules.tls.PemReader;
+import dev.rappel.modules.tls.TlsSettings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sends requests from a member's host, with the certificates and the password in that member's configuration. */
+public final class PatroniApi {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final long MAX_PEM_BYTES = 1 << 20;
+
+    private final HostAccess host;
+    private final PatroniProcess process;
+    private final PatroniSettings settings;
+    private Optional<TlsSettings> tls = Optional.empty();
+
+    public PatroniApi(HostAccess host, PatroniProcess process, PatroniSettings settings) {
+        this.host = host;
+        this.process = process;
+        this.settings = settings;
+    }
+
+    /** Queries the member's own view of itself. */
+    public PatroniStatus status() throws Failure, InterruptedException {
+        return PatroniStatus.parse(get("/patroni"));
+    }
+
+    /** Queries a member at its {@code api_url}; empty if it does not answer. */
+    Optional<PatroniStatus> statusAt(String url) throws Failure, InterruptedException {
+        try {
+            return Optional.of(PatroniStatus.parse(getUrl(url)));
+        } catch (Failure failure) {
+            rethrowIfDisconnected(failure);
+            return Optional.empty();
+        }
+    }
+
+    JsonNode get(String path) throws Failure, InterruptedException {
+        return getUrl(ownUrl(path));
+    }
+
+    private JsonNode getUrl(String url) throws Failure, InterruptedException {
+        HttpReply reply = send(url, HostHttpClient.Request.GET, settings.apiTimeout());
+        try {
+            if (reply.status() == 200) {
+                return MAPPER.readTree(reply.text());
+            }
+            throw Failure.of(Failure.Kind.FAILED, url + " returned status " + reply.status());
+        } catch (JsonProcessingException e) {
+            throw Failure.of(Failure.Kind.FAILED, url + " did not return JSON");
+        }
+    }
+
+    /** Posts a request to the member itself, and returns the reply whatever its status. */
+    public HttpReply post(String path, Map<String, String> body) throws Failure, InterruptedException {
+        Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
+        credentials("ctl")
+                .or(() -> credentials("restapi"))
+                .map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
+                .ifPresent(encoded -> headers.put("Authorization", "Basic " + encoded));
+        return send(
+                ownUrl(path),
+                new HostHttpClient.Request(
+                        "POST", headers, MAPPER.valueToTree(body).toString()),
+                settings.startDeadline());
+    }
+
+    /** Rethrows a failure of the SSH connection, which says nothing about Patroni. */
+    public static void rethrowIfDisconnected(Failure failure) throws Failure {
+        if (failure.kind() == Failure.Kind.UNREACHABLE) {
+            throw failure;
+        }
+    }
+
+    private Optional<String> credentials(String section) {
+        PatroniConfig config = process.config();
+        return config.get(section + ".authentication.username")
+                .flatMap(
+                        user -> config.get(section + ".authentication.password").map(password -> user + ":" + password))
+                .or(() -> config.get(section + ".auth"));
+    }
+
+    private String ownUrl(String path) {
+        return process.config().apiUrl().orElseThrow() + path;
+    }
+
+    private HttpReply send(String url, HostHttpClient.Request request, Duration timeout)
+            throws Failure, InterruptedException {
+        try {
+            RequestTarget target = RequestTarget.of(url);
+            Optional<TlsSettings> secure = target.tls() ? Optional.of(tls()) : Optional.empty();
+            return new HostHttpClient(host, secure::orElseThrow).send(target, request, timeout);
+        } catch (IOException | IllegalArgumentException e) {
+            throw Failure.of(Failure.Kind.FAILED, "no reply from " + url)
+                    .why(String.valueOf(e.getMessage()))
+                    .cause(e);
+        }
+    }
+
+    /** Without a configured CA the server is not verified, as between Patroni's own members. */
+    private synchronized TlsSettings tls() throws Failure, InterruptedException {
+        if (tls.isEmpty()) {
+            PatroniConfig config = process.config();
+            boolean verifies = settings.validateCerts()
+                    && config.get("ctl.insecure")
+                            .filter(value -> value.matches("(?i)true|on|yes|1"))
+                            .isEmpty();
+            Optional<String> ca = config.get("ctl.cacert")
+                    .or(() -> config.get("restapi.cafile"))
+                    .filter(_ -> verifies);
+            String section = config.get("ctl.certfile").isPresent() ? "ctl" : "restapi";
+            Optional<String> certificate = config.get(section + ".certfile")
+                    .filter(_ -> section.equals("ctl")
+                            || !config.get("restapi.verify_client")
+                                    .orElse("none")
+                                    .equals("none"));
+            Optional<PrivateKey> key = certificate.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(pem(config.get(section + ".keyfile").orElse(certificate.get()))
+                            .privateKey());
+            tls = Optional.of(TlsSettings.of(certificates(ca), certificates(certificate), key, ca.isPresent()));
+        }
+        return tls.get();
+    }
+
+    private List<X509Certificate> certificates(Optional<String> path) throws Failure, InterruptedException {
+        return path.isPresent() ? pem(path.get()).certificates() : List.of();
+    }
+
+    private PemReader pem(String path) throws Failure, InterruptedException {
+        return new PemReader(
+                path,
+                host.read(process.hostPath(path), MAX_PEM_BYTES)
+                        .orElseThrow(
+                                () -> Failure.of(Failure.Kind.FAILED, "cannot read " + path + " on " + host.name())));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.rappel.modules.patroni.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A member's own view of itself, from {@code GET /patroni}.
+ *
+ * @param state the state of its PostgreSQL, such as {@code running}
+ * @param leads whether it is a primary or a standby leader
+ * @param received the WAL position that it has written or received
+ * @param replayed the WAL position that it has written or replayed
+ * @param standbys the {@code sync_state} of each member that streams from it, by name
+ * @param isolated whether it knows of no leader, and has no sign that a primary runs without the leader key
+ * @param systemId PostgreSQL's system identifier; empty before the first initialization
+ */
+public record PatroniStatus(
+        String state,
+        boolean leads,
+        long received,
+        long replayed,
+        Map<String, String> standbys,
+        boolean pendingRestart,
+        boolean watchdogFailed,
+        boolean isolated,
+        String systemId,
+        String patroniVersion) {
+    private static final Set<String> LEADING_ROLES = Set.of("master", "primary", "standby_leader", "standby-leader");
+
+    public static PatroniStatus parse(JsonNode json) {
+        Map<String, String> standbys = new HashMap<>();
+        for (JsonNode sender : json.path("replication")) {
+            if (sender.path("state").asText().equals("streaming")) {
+                standbys.put(
+                        sender.path("application_name").asText(),
+                        sender.path("sync_state").asText());
+            }
+        }
+        JsonNode wal = json.path("xlog");
+        long replayed = Math.max(
+                wal.path("location").asLong(), wal.path("replayed_location").asLong());
+        return new PatroniStatus(
+                json.path("state").asText(),
+                LEADING_ROLES.contains(json.path("role").asText()),
+                Math.max(replayed, wal.path("received_location").asLong()),
+                replayed,
+                standbys,
+                json.path("pending_restart").asBoolean(),
+                json.path("watchdog_failed").asBoolean(),
+                json.path("cluster_unlocked").asBoolean()
+                        && !json.path("failsafe_mode_is_active").asBoolean()
+                        && !json.path("pause").asBoolean(),
+                json.path("database_system_identifier").asText(),
+                json.at("/patroni/version").asText());
+    }
+
+    public boolean isRunning() {
+        return state.equals("running");
+    }
+
+    /** Whether it may accept writes. A state of {@code unknown} means that Patroni's own query failed. */
+    public boolean mayServeAsLeader() {
+        return leads && (isRunning() || state.equals("unknown"));
+    }
+}

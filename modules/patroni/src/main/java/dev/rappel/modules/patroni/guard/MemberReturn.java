@@ -1,0 +1,103 @@
+package dev.rappel.modules.patroni.guard;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.patroni.cluster.ClusterView;
+import dev.rappel.modules.patroni.cluster.PatroniApi;
+import dev.rappel.modules.patroni.cluster.PatroniQuery;
+import dev.rappel.modules.patroni.cluster.PatroniSettings;
+import dev.rappel.modules.patroni.cluster.PatroniStatus;
+import dev.rappel.modules.patroni.host.HostInstances;
+import dev.rappel.modules.patroni.host.PatroniProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Waits until an interrupted member is as healthy as it was.
+ *
+ * @param process the member's process before the interruption
+ * @param before the cluster before the interruption
+ */
+record MemberReturn(PatroniProcess process, PatroniSettings settings, ClusterView before) {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final String UNIT_STATE = "systemctl show -p ActiveState,Job -- \"$1\"";
+
+    /** Returns false if the member's unit is stopped and nothing is about to start it. */
+    boolean await(HostAccess host) throws Failure, InterruptedException {
+        Countdown time = new Countdown(settings.startDeadline());
+        while (true) {
+            Optional<PatroniProcess> now = HostInstances.query(host, List.of()).find(process);
+            if (now.isEmpty() && isStopped(host)) {
+                return false;
+            }
+            Optional<String> problem = now.isEmpty()
+                    ? Optional.of("Patroni is not running")
+                    : problem(new PatroniQuery(host, now.get(), settings));
+            if (problem.isEmpty()) {
+                return true;
+            }
+            if (time.isOver()) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "Patroni on " + host.name() + " has not recovered after "
+                                        + DurationText.print(settings.startDeadline()))
+                        .why(problem.get())
+                        .help(
+                                "see Patroni's log on that host; if it is just slow to catch up, raise patroni_start_deadline");
+            }
+            host.reportProgress("waiting " + time + " for Patroni: " + problem.get());
+            host.pause(POLL_INTERVAL);
+        }
+    }
+
+    private boolean isStopped(HostAccess host) throws Failure, InterruptedException {
+        if (process.unit().isEmpty()) {
+            return false;
+        }
+        Map<String, String> unit = NameValueParser.pairs(
+                host.run(ScriptFactory.reading(UNIT_STATE, process.unit().get())));
+        return Set.of("inactive", "failed").contains(unit.getOrDefault("ActiveState", ""))
+                && Set.of("", "0").contains(unit.getOrDefault("Job", ""));
+    }
+
+    private Optional<String> problem(PatroniQuery query) throws Failure, InterruptedException {
+        ClusterView view;
+        try {
+            view = query.now();
+        } catch (Failure failure) {
+            PatroniApi.rethrowIfDisconnected(failure);
+            return Optional.of(failure.getMessage());
+        }
+        if (view.leads()) {
+            requireSameData(view);
+            return Optional.empty();
+        }
+        if (before.leads() || before.replicationProblem(before.own()).isEmpty()) {
+            return view.replicationProblem(view.own());
+        }
+        // It was unhealthy before, and the interruption need not have fixed that.
+        return before.own().isRunning() && !view.own().isRunning()
+                ? view.replicationProblem(view.own())
+                : Optional.empty();
+    }
+
+    /** A replica that streams has its primary's data, but a leader may have initialized a new database. */
+    private void requireSameData(ClusterView view) throws Failure {
+        String was = before.own().status().map(PatroniStatus::systemId).orElse("");
+        String is = view.own().status().orElseThrow().systemId();
+        if (!was.isEmpty() && !was.equals(is)) {
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "PostgreSQL on " + view.self() + " restarted without its previous data")
+                    .why("its system identifier was " + was + ", and is now " + is)
+                    .help("check its data directory and Patroni's configuration");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.rappel.modules.patroni.guard;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.patroni.cluster.PatroniApi;
+import dev.rappel.modules.patroni.cluster.PatroniQuery;
+import dev.rappel.modules.patroni.cluster.PatroniSettings;
+import dev.rappel.modules.patroni.cluster.PatroniStatus;
+import dev.rappel.modules.patroni.host.HostInstances;
+import dev.rappel.modules.patroni.host.PatroniProcess;
+import dev.rappel.modules.patroni.host.Postmaster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps every Patroni cluster with a member on a disrupted host from failing over or losing its last replica. */
+public final class PatroniGuard implements ServiceGuard {
+    @Override
+    public String service() {
+        return "patroni";
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+            throws Failure, InterruptedException {
+        HostInstances instances = HostInstances.query(host, targets);
+        List<ServiceMember> members = new ArrayList<>();
+        for (PatroniProcess process : instances.processes()) {
+            if (instances.isAffected(process.unit(), targets)) {
+                members.add(find(host, process, settings));
+            }
+        }
+        for (HostInstances.Unreadable instance : instances.unreadable()) {
+            if (instances.isAffected(instance.unit(), targets)) {
+                members.add(UnqueriedMember.unknown(instance.unit(), host.name(), instance.why(), instance.help()));
+            }
+        }
+        // A task that restarts a stopped unit merely starts it.
+        if (targets.contains(new Disruption.WholeHost())) {
+            instances
+                    .stoppedUnits()
+                    .forEach(unit -> members.add(
+                            UnqueriedMember.down(Optional.of(unit), unit + " is not running on " + host.name())));
+        }
+        return members;
+    }
+
+    private static ServiceMember find(HostAccess host, PatroniProcess process, GuardSettings settings)
+            throws Failure, InterruptedException {
+        PatroniQuery query =
+                new PatroniQuery(host, process, settings.fromVariables(PatroniSettings.class, host.name()));
+        PatroniGuardSettings guardSettings = settings.fromVariables(PatroniGuardSettings.class, host.name());
+        try {
+            return new PatroniMember(
+                    process,
+                    query.settings(),
+                    guardSettings,
+                    query.settled(),
+                    settings.taskArguments(host.name())
+                            .filter(RestartsInPlace.class::isInstance)
+                            .isPresent());
+        } catch (Failure failure) {
+            PatroniApi.rethrowIfDisconnected(failure);
+            return isDown(query)
+                    ? UnqueriedMember.down(
+                            process.unit(), "Patroni on " + host.name() + " is not part of a running cluster")
+                    : UnqueriedMember.unknown(
+                            process.unit(), host.name(), failure.getMessage(), UnqueriedMember.API_HELP);
+        }
+    }
+
+    /** Whether there is evidence that nothing depends on a member whose cluster cannot be queried. */
+    private static boolean isDown(PatroniQuery query) throws Failure, InterruptedException {
+        try {
+            if (Postmaster.of(query.host(), query.process()).isEmpty()) {
+                return true;
+            }
+            PatroniStatus status = query.api().status();
+            return status.isolated() && !status.mayServeAsLeader();
+        } catch (Failure unknown) {
+            PatroniApi.rethrowIfDisconnected(unknown);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.rappel.modules.patroni.guard;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ServiceMember;
+import java.util.List;
+import java.util.Optional;
+
+/** A member whose cluster could not be queried. Its verdict is fixed, and nothing waits for its return. */
+record UnqueriedMember(String unit, GuardVerdict verdict) implements ServiceMember {
+    static final String API_HELP =
+            "check that Patroni's REST API answers on that host, and that Patroni can reach etcd";
+
+    /** A member that serves nobody, and must not block its own repair. */
+    static UnqueriedMember down(Optional<String> unit, String warning) {
+        return new UnqueriedMember(
+                unit.orElse("patroni"), new GuardVerdict.Allowed(ModuleCall.nothing(), true, List.of(warning)));
+    }
+
+    /** A member that may be the primary. */
+    static UnqueriedMember unknown(Optional<String> unit, String host, String why, String help) {
+        return new UnqueriedMember(unit.orElse("patroni"), denial(GuardVerdict.Reason.UNKNOWN_STATE, host, why, help));
+    }
+
+    static GuardVerdict.Denied denial(GuardVerdict.Reason reason, String host, String why, String help) {
+        return new GuardVerdict.Denied(
+                reason,
+                "the guard cannot query Patroni on " + host + ": " + why,
+                help + "; " + SpareRules.OVERRIDE,
+                ModuleCall.nothing());
+    }
+
+    @Override
+    public Optional<String> clusterId() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isLeader(HostAccess host) {
+        return false;
+    }
+
+    @Override
+    public boolean isStartedBy(Disruption.Target target) {
+        return PatroniMember.starts(target, unit);
+    }
+
+    @Override
+    public GuardVerdict canSpare(HostAccess host, Situation situation) {
+        return verdict;
+    }
+
+    @Override
+    public void prepare(HostAccess host, Act remedy) {
+        throw new IllegalStateException("no remedy was named");
+    }
+
+    @Override
+    public boolean awaitBack(HostAccess host) {
+        return true;
+    }
+}

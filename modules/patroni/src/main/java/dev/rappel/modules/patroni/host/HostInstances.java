@@ -1,0 +1,148 @@
+package dev.rappel.modules.patroni.host;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.DependentUnits;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The Patroni instances of one host, as reported by {@code discover.sh}.
+ *
+ * @param unreadable the running instances whose configuration is unknown
+ * @param stoppedUnits the units that start at boot, but are not running now
+ * @param affectedUnits the units that stop when the target units stop
+ */
+public record HostInstances(
+        List<PatroniProcess> processes,
+        List<Unreadable> unreadable,
+        List<String> stoppedUnits,
+        Set<String> affectedUnits) {
+    private static final String SCRIPT = DependentUnits.SCRIPT + ScriptFactory.text(HostInstances.class, "discover.sh");
+
+    /** A running instance whose configuration is unknown. */
+    public record Unreadable(Optional<String> unit, String why, String help) {}
+
+    /** Queries a host in one round trip. */
+    public static HostInstances query(HostAccess host, List<Disruption.Target> targets)
+            throws Failure, InterruptedException {
+        String[] units = targets.stream()
+                .flatMap(target -> target instanceof Disruption.Unit(String name) ? Stream.of(name) : Stream.empty())
+                .toArray(String[]::new);
+        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, units));
+        if (!reply.ok()) {
+            // Its standard output may contain passwords.
+            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether Patroni is running on " + host.name())
+                    .evidence(reply.err().lines().toList());
+        }
+        return parse(reply.out());
+    }
+
+    static HostInstances parse(String output) {
+        List<PatroniProcess> processes = new ArrayList<>();
+        List<Unreadable> unreadable = new ArrayList<>();
+        List<String> stopped = new ArrayList<>();
+        Set<String> unitsWithProcess = new HashSet<>();
+        Set<String> unitsWithoutProcess = new HashSet<>();
+        for (String enabled : values(output, "enabled")) {
+            String[] fields = enabled.split(" ", -1);
+            (fields[1].equals("active") ? unitsWithoutProcess : stopped).add(fields[0]);
+        }
+        values(output, "process").forEach(process -> unitsWithProcess.add(process.split(" ", -1)[1]));
+        unitsWithoutProcess.removeAll(unitsWithProcess);
+        stopped.removeAll(unitsWithProcess);
+        // An active unit without a process of its own may have started Patroni in a container.
+        Optional<String> wrapper =
+                unitsWithoutProcess.stream().findFirst().filter(_ -> unitsWithoutProcess.size() == 1);
+        for (String block : output.split("(?m)^(?=process )", -1)) {
+            for (String process : values(block, "process")) {
+                String[] fields = process.split(" ", -1);
+                Optional<String> unit = fields[1].equals("-") ? wrapper : Optional.of(fields[1]);
+                try {
+                    PatroniProcess found = new PatroniProcess(Long.parseLong(fields[0]), unit, config(block));
+                    // As PID 1 of a container, Patroni forks.
+                    if (processes.stream().noneMatch(found::isSameMember)) {
+                        processes.add(found);
+                    }
+                } catch (Failure failure) {
+                    unreadable.add(new Unreadable(unit, failure.what(), failure.help()));
+                }
+            }
+        }
+        if (unitsWithProcess.isEmpty()) {
+            unitsWithoutProcess.forEach(unit -> unreadable.add(new Unreadable(
+                    Optional.of(unit), unit + " is active, but its process is not visible", "set `become: true`")));
+        }
+        return new HostInstances(processes, unreadable, stopped, Set.copyOf(values(output, "affected")));
+    }
+
+    private static PatroniConfig config(String block) throws Failure {
+        List<String> denied = values(block, "unreadable");
+        if (!denied.isEmpty()) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot read " + denied.getFirst())
+                    .help("check that the file exists, and set `become: true`");
+        }
+        Map<String, String> environment = new HashMap<>();
+        for (String variable : decode(String.join("", values(block, "environ"))).split("\0", -1)) {
+            String[] parts = variable.split("=", 2);
+            if (parts.length == 2) {
+                environment.put(parts[0], parts[1]);
+            }
+        }
+        PatroniConfig config = PatroniConfig.parse(
+                        values(block, "file").stream()
+                                .map(HostInstances::decode)
+                                .toList(),
+                        environment)
+                .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "its configuration is not valid YAML")
+                        .help("fix the configuration, with which Patroni would not start"));
+        if (config.apiUrl().isEmpty()) {
+            throw Failure.of(Failure.Kind.FAILED, "its configuration has no restapi.listen")
+                    .help("set `become: true`, so that its environment can be read");
+        }
+        return config;
+    }
+
+    private static List<String> values(String output, String key) {
+        return output.lines()
+                .filter(line -> line.startsWith(key + " "))
+                .map(line -> line.substring(key.length() + 1))
+                .toList();
+    }
+
+    private static String decode(String base64) {
+        return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    }
+
+    /** Whether the targets of the query take down an instance in this unit. */
+    public boolean isAffected(Optional<String> unit, List<Disruption.Target> targets) {
+        return targets.contains(new Disruption.WholeHost())
+                || unit.filter(affectedUnits::contains).isPresent();
+    }
+
+    /** Returns the process that now runs the same member as an earlier one. */
+    public Optional<PatroniProcess> find(PatroniProcess earlier) {
+        return processes.stream().filter(earlier::isSameMember).findFirst();
+    }
+
+    /** Fails if the configuration of an instance is unknown. */
+    public List<PatroniProcess> requireReadable(String host) throws Failure {
+        if (!unreadable.isEmpty()) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot query Patroni on " + host)
+                    .why(unreadable.getFirst().why())
+                    .help(unreadable.getFirst().help());
+        }
+        return processes;
+    }
+}

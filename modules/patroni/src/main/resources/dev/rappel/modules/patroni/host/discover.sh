@@ -1,0 +1,84 @@
+# shellcheck shell=sh
+# Lists the Patroni processes of this host; `requiring` is defined before it. $@: units that are about to be interrupted.
+# Output:
+#   process PID UNIT   UNIT is - outside a system service. The next three kinds of line describe this process.
+#   environ BASE64     its PATRONI_ variables
+#   file BASE64        a configuration file; later files override earlier ones
+#   unreadable PATH
+#   enabled UNIT STATE a Patroni unit that starts at boot; STATE is the unit's ActiveState
+#   affected UNIT      a unit that goes down with the interrupted ones; printed only if Patroni was found
+found=
+
+encode() {
+  base64 | tr -d '\n'
+  echo
+}
+
+# Succeeds if process $1 is a Patroni server, and sets config to its argument.
+is_patroni() {
+  { read -r program && read -r first; read -r second; read -r third; } <<X
+$(tr '\0' '\n' <"/proc/$1/cmdline" | grep -vx -e '-[BEIOPSbmsu]*')
+X
+  case ${program##*/}/${first##*/} in
+  patroni/*) config=$first rest=$second ;;
+  [Pp]ython*/patroni | [Pp]ython*/patroni.py | platform-python*/patroni) config=$second rest=$third ;;
+  *) return 1 ;;
+  esac
+  case $config$rest in -* | *--validate-config) return 1 ;; esac
+}
+
+unit_of() {
+  unit=-
+  while IFS= read -r line; do
+    case $line in
+    */user@*.service/*) break ;;
+    *.service*) unit=${line%.service*}.service ;;
+    esac
+  done <"/proc/$1/cgroup"
+  echo "${unit##*/}"
+}
+
+print_file() {
+  if [ -r "$1" ]; then echo "file $(encode <"$1")"; else echo "unreadable $config"; fi
+}
+
+print_config() {
+  root=/proc/$1/root
+  [ -d "$root/" ] || root=
+  case $config in /*) path=$root$config ;; *) path=/proc/$1/cwd/$config ;; esac
+  if [ -d "$path" ]; then
+    for file in "$path"/*; do
+      case $file in *.yml | *.yaml) print_file "$file" ;; esac
+    done
+  else
+    print_file "$path"
+  fi
+}
+
+# shellcheck disable=SC2013 # the names contain no spaces
+for cmdline in $(grep -l patroni /proc/[0-9]*/cmdline 2>/dev/null); do
+  pid=${cmdline#/proc/} pid=${pid%/*}
+  is_patroni "$pid" || continue
+  found=yes
+  echo "process $pid $(unit_of "$pid")"
+  echo "environ $(tr '\n\0' '\0\n' <"/proc/$pid/environ" | grep -a ^PATRONI_ | tr '\n\0' '\0\n' | encode)"
+  [ -z "$config" ] || print_config "$pid"
+done 2>/dev/null
+
+for link in /etc/systemd/system/*.wants/patroni.service /etc/systemd/system/*.wants/patroni@*.service; do
+  [ -L "$link" ] || continue
+  # Debian enables patroni.service even where only instances of patroni@.service are configured.
+  case $(systemctl show -p ConditionResult,ActiveState -- "${link##*/}" 2>/dev/null) in
+  *ActiveState=active*) state=active ;;
+  *ConditionResult=yes*) state=inactive ;;
+  *) continue ;;
+  esac
+  found=yes
+  echo "enabled ${link##*/} $state"
+done
+
+[ -n "$found" ] || exit 0
+for unit; do
+  id=$(systemctl show -p Id -- "$unit" 2>/dev/null)
+  for affected in "${id#Id=}" $(requiring "${id#Id=}" 2>/dev/null); do echo "affected $affected"; done
+done

@@ -1,0 +1,23 @@
+package dev.rappel.modules.patroni.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.modules.patroni.host.Postmaster;
+import org.junit.jupiter.api.Test;
+
+final class LimitChangeTest {
+    @Test
+    void a_missing_or_invalid_value_stands_for_the_default() throws Exception {
+        Postmaster postmaster = new Postmaster(false, """
+            /usr/bin/postgres "-D" "/data" "--max_connections=200" "--max_wal_senders=10" "--max_worker_processes=8"
+            """);
+        DynamicConfig config = new DynamicConfig(new ObjectMapper().readTree("""
+            {"postgresql": {"parameters": {"max_wal_senders": 1, "max_worker_processes": "16"}}}
+            """));
+
+        assertThat(LimitChange.of(postmaster, config))
+                .containsExactly(
+                        new LimitChange("max_connections", 200, 100), new LimitChange("max_worker_processes", 8, 16));
+    }
+}
