@@ -31,6 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PatroniIT {
     private static final int REFUSED = 4;
+    private static final int PUT_BACK = 8;
     private static final Path HEALTH = Command.PLAYBOOKS.resolve("patroni-health.yml");
     private static final Path ROLLING_RESTART = Command.PLAYBOOKS.resolve("patroni-rolling-restart.yml");
     private static final Path REBOOT_HOSTS = Command.PLAYBOOKS.resolve("etcd-reboot-hosts.yml");
@@ -38,13 +39,14 @@ final class PatroniIT {
 
     /** Offers a newer version of Debian's package, whose installation restarts Patroni. */
     private static final String NEWER_PATRONI = """
-        mkdir -p /srv/repo /srv/patroni/DEBIAN && cd /srv/repo
+        mkdir -p /srv/repo /srv/patroni/DEBIAN && cd /
         dpkg -L patroni | while read -r file; do [ ! -f "$file" ] || cp -a --parents "$file" /srv/patroni; done
         for script in postinst prerm postrm conffiles; do
           [ ! -f /var/lib/dpkg/info/patroni.$script ] || cp /var/lib/dpkg/info/patroni.$script /srv/patroni/DEBIAN/$script
         done
         dpkg -s patroni | grep -E '^(Package|Architecture|Maintainer|Depends|Version|Description):' |
           sed 's/^Version: .*/&+lab1/' > /srv/patroni/DEBIAN/control
+        cd /srv/repo
         dpkg-deb --root-owner-group -Znone -b /srv/patroni patroni.deb
         { dpkg-deb -f patroni.deb
           echo "Filename: ./patroni.deb"
@@ -81,11 +83,26 @@ final class PatroniIT {
     static void up() throws Exception {
         site = TestSite.up("it-patroni", 3, HostOptions.standard());
         patroni = TestPatroni.create(site, ClusterSpec.of(3, TestSite.NEW));
+        gapByHand = switchOverByHand();
+    }
+
+    /** Returns the gap of a switchover, which depends on the replication mode. */
+    private static Duration switchOverByHand() throws Exception {
         LabHost primary = patroni.primary();
+        String candidate = TestPatroni.sql(
+                primary, "select application_name from pg_stat_replication order by sync_state desc limit 1");
         try (RowCounter counter = RowCounter.start(patroni.hosts())) {
-            TestPatroni.request(primary, "POST", "/switchover", "{\"leader\": \"etcd1\", \"candidate\": \"etcd2\"}");
+            TestPatroni.request(
+                    primary,
+                    "POST",
+                    "/switchover",
+                    "{\"leader\": \"%s\", \"candidate\": \"%s\"}".formatted(primary.name(), candidate));
             patroni.awaitStreaming(2);
-            gapByHand = counter.stop().longestGap();
+            int acknowledged = counter.acknowledged();
+            TestPatroni.await("a write", () -> counter.acknowledged() > acknowledged);
+            RowReport report = counter.stop();
+            System.out.println("patroni: by hand: " + report.text());
+            return report.longestGap();
         }
     }
 
@@ -150,19 +167,22 @@ final class PatroniIT {
     @Order(3)
     void in_synchronous_mode_reboots_move_the_primary_and_the_etcd_leader_once_each() throws Exception {
         patroni.configure("{\"synchronous_mode\": true, \"synchronous_mode_strict\": true}");
-        TestPatroni.await(
-                "a synchronous standby",
-                () -> TestPatroni.sql(patroni.primary(), "select sync_state from pg_stat_replication")
-                        .lines()
-                        .anyMatch("sync"::equals));
-        patroni.roll().lead(patroni.replicas().getFirst().name());
+        Duration asynchronousGap = gapByHand;
+        try {
+            TestPatroni.await(
+                    "a synchronous standby",
+                    () -> TestPatroni.request(patroni.primary(), "GET", "/cluster", "")
+                            .contains("sync_standby"));
+            gapByHand = switchOverByHand();
+            patroni.roll().lead(patroni.replicas().getFirst().name());
 
-        String output = runCounted(1, REBOOT_HOSTS, "-e", REBOOT_ALL);
+            String output = runCounted(1, REBOOT_HOSTS, "-e", REBOOT_ALL);
 
-        assertThat(output.split("leadership etcd. → ", -1))
-                .as("around one transfer")
-                .hasSize(2);
-        patroni.configure("{\"synchronous_mode\": null, \"synchronous_mode_strict\": null}");
+            assertThat(output).containsOnlyOnce("is the leader");
+        } finally {
+            gapByHand = asynchronousGap;
+            patroni.configure("{\"synchronous_mode\": null, \"synchronous_mode_strict\": null}");
+        }
     }
 
     @Test
@@ -170,7 +190,8 @@ final class PatroniIT {
     void a_package_update_that_restarts_patroni_is_guarded() throws Exception {
         patroni.execEverywhere(NEWER_PATRONI);
 
-        assertThat(runCounted(1, REBOOT_HOSTS)).contains("may restart patroni.service");
+        assertThat(runCounted(1, REBOOT_HOSTS, "-e", "etcd_reboot_only_if_needed=false"))
+                .contains("may restart patroni.service");
 
         patroni.execEverywhere("dpkg-query -W patroni | grep -F +lab1");
     }
@@ -213,6 +234,82 @@ final class PatroniIT {
 
     @Test
     @Order(7)
+    void repair_a_failed_host_is_rolled_back_and_the_primary_stays() throws Exception {
+        LabHost primary = patroni.primary();
+
+        patroni.run(PUT_BACK, patroni.roll().written("broken.yml", """
+            - hosts: patroni
+              become: true
+              serial: 1
+              tasks:
+                - systemd: {name: patroni, state: stopped}
+                - lineinfile: {path: /etc/patroni/config.yml, line: "broken: ["}
+                - systemd: {name: patroni, state: started}
+            """));
+
+        patroni.awaitStreaming(2);
+        assertThat(patroni.primary()).isEqualTo(primary);
+    }
+
+    @Test
+    @Order(8)
+    void repair_a_stopped_replica_is_started_before_the_others_restart() throws Exception {
+        TestPatroni.exec(patroni.replicas().getLast(), "systemctl stop patroni");
+
+        runCounted(1, systemd("patroni", "restarted"));
+    }
+
+    @Test
+    @Order(9)
+    void repair_two_members_need_consent_and_a_single_one_gets_a_warning() throws Exception {
+        LabHost removed = patroni.replicas().getLast();
+        remove(removed);
+        String others = "patroni:!" + removed.name();
+        String all = "patroni_restart_all=true";
+
+        assertThat(patroni.run(REFUSED, ROLLING_RESTART, "-l", others, "-e", all))
+                .contains("set patroni_min_replicas=0");
+        assertThat(runCounted(1, ROLLING_RESTART, "-l", others, "-e", all, "-e", "patroni_min_replicas=0"))
+                .contains("no replica can take over")
+                .doesNotContain("unused variable");
+
+        for (LabHost replica : patroni.replicas()) {
+            remove(replica);
+        }
+        assertThat(runCounted(
+                        0,
+                        systemd("patroni", "restarted"),
+                        "-l",
+                        patroni.primary().name()))
+                .contains("is the only member");
+    }
+
+    /** Stops a replica, and deletes its key instead of waiting for it to expire. */
+    private static void remove(LabHost replica) throws Exception {
+        TestPatroni.exec(replica, "systemctl stop patroni");
+        assertThat(patroni.roll()
+                        .cluster()
+                        .etcdctl("del", "/service/pg/members/" + replica.name())
+                        .ok())
+                .isTrue();
+    }
+
+    @Test
+    @Order(10)
+    void repair_a_cluster_that_is_down_with_its_etcd_gets_a_warning() throws Exception {
+        LabHost primary = patroni.primary();
+        patroni.roll().cluster().stop();
+        TestPatroni.await(
+                "the demotion",
+                () -> TestPatroni.sql(primary, "select pg_is_in_recovery()").equals("t"));
+
+        assertThat(patroni.rappel(
+                        0, "plan", systemd("patroni", "restarted"), "--no-save", "-e", "patroni_settle_timeout=1s"))
+                .contains("is not part of a running cluster");
+    }
+
+    @Test
+    @Order(11)
     void a_template_unit_with_tls_and_a_password_is_guarded() throws Exception {
         patroni = TestPatroni.create(site, ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         patroni.execEverywhere(SECURE);
@@ -227,7 +324,7 @@ final class PatroniIT {
     }
 
     @Test
-    @Order(8)
+    @Order(12)
     void an_upgrade_of_etcd_that_would_cut_patroni_off_is_blocked() throws Exception {
         EtcdVersion old = new EtcdVersion(3, 5, 36);
         patroni = TestPatroni.create(site, ClusterSpec.of(3, old));
