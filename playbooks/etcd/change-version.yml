@@ -48,7 +48,8 @@
       patroni.supports_etcd:
         from: "{{health.oldest}}"
         to: "{{step.version}}"
-        authentication: "{{step.authentication}}"
+        authentication: true
+      when: step.authentication
 
     - name: Stage the {{etcd_to}} binaries
       etcd.binary:

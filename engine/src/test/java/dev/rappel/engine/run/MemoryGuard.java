@@ -132,7 +132,10 @@ final class MemoryGuard implements ServiceGuard {
         }
 
         @Override
-        public void prepare(HostAccess host, Act remedy) {
+        public void prepare(HostAccess host, Act remedy) throws Failure {
+            if (hosts.of(host.name()).containsKey("keeps_role")) {
+                throw Failure.of(Failure.Kind.FAILED, "the handover failed");
+            }
             calls.add(host.name() + " " + handover().name().toLowerCase(Locale.ROOT));
             hosts.of(host.name()).remove(role());
             String successor = Stream.of("h1", "h2", "h3")

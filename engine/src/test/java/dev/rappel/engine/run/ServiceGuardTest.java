@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -253,6 +254,17 @@ final class ServiceGuardTest {
 
         assertThat(trial.kindOf(play("  serial: 1\n", RESTART + "  - keep: {key: last, value: x, mode: fails}\n")))
                 .isEqualTo(Failure.Kind.STUCK);
+
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");
+    }
+
+    @Test
+    void a_rollback_does_not_restart_a_primary_that_failed_to_switch_over() throws Exception {
+        trial.hosts.of("h2").put("twin", "b");
+        trial.hosts.onPut = (host, _) -> trial.hosts.of(host).putAll(Map.of("primary", "yes", "keeps_role", "yes"));
+        String restartTwin = "  - keep: {key: pid, value: new, mode: restarts twin}\n";
+
+        assertThat(trial.kindOf("- hosts: h2\n  tasks:\n" + restartTwin + FAIL)).isEqualTo(Failure.Kind.STUCK);
 
         assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");
     }

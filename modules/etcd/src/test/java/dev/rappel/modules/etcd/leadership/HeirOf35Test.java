@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The next leader while a recorded cluster goes from 3.5.33 to 3.4.45. */
@@ -18,6 +19,17 @@ final class HeirOf35Test {
     void prefers_a_successor_already_on_3_4() {
         assertThat(heir(Moment.FIRST_DONE)).isEqualTo("h1");
         assertThat(heir(Moment.SECOND_DONE)).isIn("h1", "h2");
+    }
+
+    @Test
+    void prefers_a_successor_that_will_not_be_interrupted() {
+        ClusterState state = Trace34.at(Moment.SECOND_DONE).cluster();
+        for (String pending : List.of("h1", "h2")) {
+            assertThat(LeadershipTransfer.chooseSuccessor(state, "h3", Optional.empty(), pending::equals)
+                            .orElseThrow()
+                            .host())
+                    .isNotEqualTo(pending);
+        }
     }
 
     @Test
