@@ -61,7 +61,10 @@ record ApiServerHost(
             return switch (target) {
                 case Disruption.WholeHost _ -> true;
                 case Disruption.Container(String name) -> supervisor.equals("pod") && name.equals(binary);
-                case Disruption.Unit(String name) -> supervisor.equals(name) || supervisor.equals(name + ".service");
+                // A task may name a static pod as if it were a unit.
+                case Disruption.Unit(String name) ->
+                    Set.of(name, name + ".service")
+                            .contains(supervisor.equals("pod") ? binary + ".service" : supervisor);
             };
         }
     }

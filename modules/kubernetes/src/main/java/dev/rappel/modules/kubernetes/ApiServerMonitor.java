@@ -36,7 +36,7 @@ final class ApiServerMonitor implements BackgroundTask {
                 "API servers"
                         + own.local()
                                 .clusterId()
-                                .map(id -> " " + id.substring(0, 4))
+                                .map(id -> " of " + id.substring(0, 8))
                                 .orElse(""),
                 () -> new ApiServerMonitor(probes));
     }

@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 
 /** Decides whether a cluster can spare an API server. Performs no I/O. */
 final class ApiServerRules {
-    private static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
-
     private ApiServerRules() {}
 
     /**
@@ -68,7 +66,7 @@ final class ApiServerRules {
                     GuardVerdict.Reason.UNKNOWN_STATE,
                     "the API server on " + own.name() + " may be the last one; unreachable: "
                             + String.join(", ", unreachable),
-                    "make those hosts reachable first; " + OVERRIDE,
+                    "make those hosts reachable first; " + override(0),
                     seen);
         }
         if (ready.size() < Math.min(minReady.orElse(Long.MAX_VALUE), others.size())) {
@@ -76,7 +74,8 @@ final class ApiServerRules {
         }
         List<String> warnings = new ArrayList<>();
         if (ready.isEmpty()) {
-            warnings.add(own.name() + " has the only known API server: the API is unavailable while it is down");
+            warnings.add(
+                    own.name() + " has the only API server known to be ready: the API is unavailable while it is down");
         }
         for (Status status : Stream.concat(Stream.of(own), others.stream()).toList()) {
             if (status.outlook() == Outlook.RECOVERS) {
@@ -102,8 +101,13 @@ final class ApiServerRules {
                                 ? "start each one again in the play that stops it"
                                 : "bring back the API server on " + String.join(", ", names(unready)) + " first")
                         + "; "
-                        + (ready.isEmpty() ? OVERRIDE : "to go on with fewer: -e kubernetes_min_ready=" + ready.size()),
+                        + override(ready.size()),
                 seen);
+    }
+
+    private static String override(int ready) {
+        return (ready == 0 ? "to accept an outage of the API" : "to continue with fewer") + ": -e kubernetes_min_ready="
+                + ready;
     }
 
     private static List<String> names(List<Status> statuses) {

@@ -1,0 +1,51 @@
+package dev.rappel.modules.kubernetes;
+
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.testkit.LocalHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A host whose {@code /proc} and {@code /etc} are directories of the test. */
+final class FakeNode extends LocalHost {
+    static final String STATIC_POD = "/kubepods.slice/kubepods-burstable-pod" + "0a".repeat(16) + ".slice/cri-1.scope";
+
+    private final Path root;
+
+    FakeNode(Path root) throws IOException {
+        this.root = root;
+        Files.createDirectories(root.resolve("proc"));
+        Files.writeString(root.resolve("proc/uptime"), "1000.00 0\n");
+    }
+
+    /** Adds a process that started 100 seconds ago. */
+    void process(int pid, String cgroup, String... command) throws IOException {
+        Path directory = Files.createDirectories(root.resolve("proc/" + pid));
+        Files.writeString(directory.resolve("comm"), "%.15s\n".formatted(command[0]));
+        Files.writeString(directory.resolve("cmdline"), String.join("\0", command) + "\0");
+        Files.writeString(directory.resolve("cgroup"), "0::" + cgroup + "\n");
+        Files.writeString(directory.resolve("stat"), pid + " (a b) " + "0 ".repeat(19) + "90000 0\n");
+    }
+
+    void manifest(String name, String text) throws IOException {
+        Files.writeString(
+                Files.createDirectories(root.resolve("etc/kubernetes/manifests"))
+                        .resolve(name),
+                text);
+    }
+
+    @Override
+    public ScriptResult run(Script script) throws InterruptedException {
+        String commands = """
+            systemctl() { for unit; do :; done; [ "$1" = show ] && echo "Id=${unit%.service}.service"; }
+            ip() { echo '2: eth0 inet 10.0.0.1/24 scope global'; }
+            ss() { echo '0 0 10.0.0.1:40000 10.0.0.2:2380'; echo '0 0 [fd00::1]:40001 [fd00::3]:2380'; }
+            """;
+        return super.run(new Script(
+                commands + script.text().replace("/proc/", root + "/proc/").replace("/etc/", root + "/etc/"),
+                script.parameters(),
+                script.environment(),
+                script.deadline()));
+    }
+}
