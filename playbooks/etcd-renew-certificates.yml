@@ -10,6 +10,9 @@
 #   3. -e etcd_drop_old_authority=true removes the old CA; clients need certificates from the new CA by then
 # An expired CA is replaced in a single run. All members restart at the same time, which causes a short outage.
 #
+# On a kubeadm node, apiserver-etcd-client and healthcheck-client are renewed too, and the API server is restarted when
+# the CA changes.
+#
 # The old files are kept on each host as .NAME.rappel-before. To roll back, run this playbook with a directory of those
 # files.
 #
@@ -74,6 +77,10 @@
         alarms: "{{health.alarms}}"
       when: renewal.restarts
 
+    - name: Restart the Kubernetes API server
+      kubernetes.restart:
+      when: renewal.restarts
+
 - name: After
   hosts: etcd
   become: true
@@ -86,6 +93,10 @@
       etcd.health:
         timeout: 60s
       run_once: true
+
+    - name: Restart the Kubernetes API servers
+      kubernetes.restart:
+      when: renewal.step == 'replace'
 
     - name: Next step
       debug:

@@ -4,9 +4,13 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.LocalFileDigest;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +34,20 @@ public record LocalCertificateDirectory(Optional<Path> directory) {
                 .flatMap(own -> Stream.of(own.resolve(path.replaceFirst("^/+", "")), own.resolve(name(path))))
                 .filter(Files::isRegularFile)
                 .findFirst();
+    }
+
+    /** Returns the files that are not among {@code used}, relative to the directory. Hidden files are omitted. */
+    List<String> unusedFiles(Set<Path> used) throws Failure {
+        Path root = directory.orElseThrow();
+        try (Stream<Path> files = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
+            return files.filter(file -> Files.isRegularFile(file) && !used.contains(file))
+                    .map(file -> root.relativize(file).toString())
+                    .filter(name -> !name.startsWith(".") && !name.contains("/."))
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot list " + root).why(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns the local path at which the operator should put a host's file. */

@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
@@ -26,12 +25,14 @@ import java.util.stream.Stream;
  * @param files the files that exist, by option name
  * @param replacedCas the CAs that the process loaded, by option name, for files that Rappel has
  *     replaced since
+ * @param kubernetes the clients on the host whose files are among {@code files}
  */
 record MemberTlsFiles(
         String host,
         DiscoveredMember member,
         SequencedMap<String, HostFile> files,
-        Map<String, List<X509Certificate>> replacedCas) {
+        Map<String, List<X509Certificate>> replacedCas,
+        KubernetesClients kubernetes) {
     /** The options that name CA files, which etcd reads only at startup. */
     static final List<String> CA_OPTIONS = List.of("trusted-ca-file", "peer-trusted-ca-file");
 
@@ -47,43 +48,52 @@ record MemberTlsFiles(
     }
 
     MemberTlsFiles(String host, DiscoveredMember member, SequencedMap<String, HostFile> files) {
-        this(host, member, files, Map.of());
+        this(host, member, files, Map.of(), KubernetesClients.NONE);
     }
 
     static MemberTlsFiles on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
         Map<String, String> paths = new LinkedHashMap<>();
-        for (String prefix : KEY_PAIR_PREFIXES) {
-            path(member, prefix + "cert-file").ifPresent(p -> paths.put(prefix + "cert-file", p));
-        }
+        KEY_PAIR_PREFIXES.forEach(
+                prefix -> path(member, prefix + "cert-file").ifPresent(p -> paths.put(prefix + "cert-file", p)));
         CA_OPTIONS.forEach(name -> path(member, name).ifPresent(p -> paths.put(name, p)));
-        List<String> args = new ArrayList<>(paths.values());
-        args.add("--");
-        for (String prefix : KEY_PAIR_PREFIXES) {
-            path(member, prefix + "key-file").ifPresent(p -> paths.put(prefix + "key-file", p));
+        KEY_PAIR_PREFIXES.forEach(
+                prefix -> path(member, prefix + "key-file").ifPresent(p -> paths.put(prefix + "key-file", p)));
+        KubernetesClients kubernetes = KubernetesClients.on(host);
+        paths.putAll(kubernetes.paths(path(member, "trusted-ca-file")));
+        SequencedMap<String, HostFile> files = HostFile.readAll(host, paths);
+        if (!apiServerUsesMember(files)) {
+            files.keySet()
+                    .removeIf(option -> option.equals(KubernetesClients.API_SERVER_CA)
+                            || option.startsWith(KubernetesClients.API_SERVER));
+            kubernetes = KubernetesClients.NONE;
         }
-        args.addAll(List.copyOf(paths.values()).subList(args.size() - 1, paths.size()));
-        ScriptResult reply = host.run(ScriptFactory.reading(
-                ScriptFactory.text(MemberTlsFiles.class, "files.sh"), args.toArray(String[]::new)));
-        if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "the member's certificates cannot be read")
-                    .why(String.join(" ", reply.lastLines()))
-                    .help("run the task with `become: true`");
-        }
-        List<String> lines = reply.out().lines().toList();
-        SequencedMap<String, HostFile> files = new LinkedHashMap<>();
-        int at = 0;
-        for (String option : paths.keySet()) {
-            String line = lines.get(at++);
-            if (!line.isEmpty()) {
-                files.put(option, HostFile.parse(line));
-            }
-        }
-        MemberTlsFiles onDisk = new MemberTlsFiles(host.name(), member, files);
+        MemberTlsFiles onDisk = new MemberTlsFiles(host.name(), member, files, Map.of(), kubernetes);
         return onDisk.waitsForRestart()
-                ? new MemberTlsFiles(host.name(), member, files, onDisk.readReplacedCas(host))
+                ? new MemberTlsFiles(host.name(), member, files, onDisk.readReplacedCas(host), kubernetes)
                 : onDisk;
+    }
+
+    /** Whether the host's API server trusts this member, rather than another etcd on the host. */
+    private static boolean apiServerUsesMember(Map<String, HostFile> files) throws Failure {
+        HostFile ca = files.get(KubernetesClients.API_SERVER_CA);
+        HostFile serving = files.get("cert-file");
+        return ca != null
+                && serving != null
+                && (ca.equals(files.get("trusted-ca-file")) || reaches(serving.certificates(), ca.certificates()));
+    }
+
+    /** Whether the API server's etcd CA file is the member's own, as on a kubeadm node. */
+    boolean sharesCaWithApiServer() {
+        return file(KubernetesClients.API_SERVER_CA).equals(file("trusted-ca-file"));
+    }
+
+    /** Whether the API server's etcd CA file has changed since the API server started. */
+    boolean apiServerWaitsForRestart() {
+        return file(KubernetesClients.API_SERVER_CA)
+                .flatMap(ca -> kubernetes.apiServerStarted().filter(started -> ca.changed() > started))
+                .isPresent();
     }
 
     private Map<String, List<X509Certificate>> readReplacedCas(HostAccess access) throws Failure, InterruptedException {

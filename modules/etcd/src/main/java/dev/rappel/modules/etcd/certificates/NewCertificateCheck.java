@@ -42,6 +42,7 @@ final class NewCertificateCheck {
         NewCertificateCheck check = new NewCertificateCheck(members, now);
         for (RenewedMember member : members) {
             check.member(member);
+            check.found.addAll(KubernetesAccessCheck.problems(member, step));
             if (step == RenewalStep.DROP || step == RenewalStep.REPLACE) {
                 check.checkTrustedAfterDrop(member);
             }
@@ -108,7 +109,9 @@ final class NewCertificateCheck {
                     "place the new files in a subdirectory named after the host, with the same names as on the host: "
                             + names);
         }
-        for (String prefix : MemberTlsFiles.KEY_PAIR_PREFIXES) {
+        for (String prefix : Stream.concat(
+                        MemberTlsFiles.KEY_PAIR_PREFIXES.stream(), KubernetesClients.PREFIXES.stream())
+                .toList()) {
             Optional<PemReader> cert = member.newFiles(prefix + "cert-file");
             Optional<PemReader> key = member.newFiles(prefix + "key-file");
             if (cert.isPresent() || key.isPresent()) {

@@ -59,6 +59,19 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
         if (members.stream().anyMatch(m -> m.current().waitsForRestart())) {
             return RenewalStep.TRUST;
         }
+        for (RenewedMember member : members) {
+            // With a single CA, new certificates do not have to wait for the API server's restart.
+            if (member.current().apiServerWaitsForRestart()
+                    && (!certificates
+                            || member.current()
+                                            .file(KubernetesClients.API_SERVER_CA)
+                                            .orElseThrow()
+                                            .certificates()
+                                            .size()
+                                    > 1)) {
+                return RenewalStep.TRUST;
+            }
+        }
         return certificates ? RenewalStep.CERTIFICATES : RenewalStep.NONE;
     }
 

@@ -21,13 +21,21 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Validates the new certificates of all members of a cluster, and determines the next renewal step. */
 public final class RenewalPreflightModule
         implements ReadOnlyModule<RenewalPreflightArguments, RenewalPreflightModule.State> {
-    /** The state of the renewal. */
-    record State(RenewalPlan renewal) {}
+    /**
+     * The state of the renewal.
+     *
+     * @param unused the local files that replace no file on a host
+     */
+    record State(RenewalPlan renewal, List<String> unused) {}
+
+    private static final int MAX_UNUSED_SHOWN = 12;
 
     public static final ModuleSpec<RenewalPreflightArguments> SPEC = ModuleSpec.of(
                     "etcd.renewal_preflight", RenewalPreflightArguments.class, """
@@ -75,7 +83,7 @@ public final class RenewalPreflightModule
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<RenewalPreflightArguments> call) {
-        return new ObservationMethod.Direct<>(host -> new State(planRenewal(host, call)));
+        return new ObservationMethod.Direct<>(host -> planRenewal(host, call));
     }
 
     @Override
@@ -83,7 +91,7 @@ public final class RenewalPreflightModule
         return true;
     }
 
-    private RenewalPlan planRenewal(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
+    private State planRenewal(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = MemberAccessByHost.of(call, RenewalPreflightArguments::access);
         Path directory = call.args().folder();
@@ -115,7 +123,22 @@ public final class RenewalPreflightModule
                             member -> NewCertificateTrial.problem(hosts.get(members.indexOf(member)), member, members))
                     .forEach(problem -> problem.ifPresent(problems::add));
         }
-        return renewal.with(problems);
+        Set<Path> used = members.stream()
+                .flatMap(member -> member.newFiles().values().stream())
+                .map(file -> Path.of(file.name()))
+                .collect(Collectors.toSet());
+        return new State(
+                renewal.with(problems), new LocalCertificateDirectory(Optional.of(directory)).unusedFiles(used));
+    }
+
+    @Override
+    public Optional<Message> message(State state, ModuleCall<RenewalPreflightArguments> call) {
+        List<String> shown = state.unused.stream().limit(MAX_UNUSED_SHOWN).toList();
+        String more =
+                shown.size() < state.unused.size() ? " and " + (state.unused.size() - shown.size()) + " more" : "";
+        return shown.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Message(new Value.Text("not used: " + String.join(", ", shown) + more), 0));
     }
 
     @Override

@@ -41,7 +41,9 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
                             Stream.of(file.getValue().path()))
                     .flatMap(path -> all.find(now.host(), path).stream())
                     .findFirst();
-            if (found.isPresent()) {
+            if (found.isPresent()
+                    && KubernetesClients.isReplaceable(
+                            file.getKey(), file.getValue().path())) {
                 given.put(file.getKey(), read(found.get()));
             }
         }

@@ -109,6 +109,10 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                     .filter(path -> path.startsWith("/"))
                     .ifPresent(parameters::add);
         }
+        // kubeadm keeps the API server's client certificate one level above etcd's own.
+        config.flatMap(c -> c.value("trusted-ca-file"))
+                .filter(path -> path.matches("/.*/pki/etcd/[^/]+"))
+                .ifPresent(path -> parameters.add(path.replaceFirst("etcd/[^/]+$", "apiserver-etcd-client.crt")));
         parameters.add("--");
         member.data().stream().map(DataDirectory::path).forEach(parameters::add);
         config.flatMap(c -> c.value("wal-dir"))

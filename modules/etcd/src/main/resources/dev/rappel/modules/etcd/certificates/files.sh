@@ -1,4 +1,4 @@
-# Tells of files, each in a line: its SHA-256, its mode and owner, where it really lies, and for those before -- what is in
+# Tells of files, each in a line: its SHA-256, its mode, owner and ctime, where it really lies, and for those before -- what is in
 # it. One that is not there has an empty line
 text=yes
 for f do
@@ -13,5 +13,5 @@ for f do
   else
     in=$(base64 -w0 < "$real")
   fi
-  printf '%s %s %s %s\n' "${sum%% *}" "$(stat -c '%a %u:%g' -- "$real")" "${in:--}" "$real"
+  printf '%s %s %s %s\n' "${sum%% *}" "$(stat -c '%a %u:%g %Z' -- "$real")" "${in:--}" "$real"
 done

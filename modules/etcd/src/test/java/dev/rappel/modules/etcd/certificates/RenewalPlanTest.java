@@ -208,7 +208,8 @@ final class RenewalPlanTest {
                                 replaced.files(),
                                 Map.of(
                                         "peer-trusted-ca-file",
-                                        file("", old.expiredCertificate()).certificates()))
+                                        file("", old.expiredCertificate()).certificates()),
+                                KubernetesClients.NONE)
                         .expiredCaOptions())
                 .containsExactly("peer-trusted-ca-file");
     }
@@ -245,7 +246,7 @@ final class RenewalPlanTest {
     }
 
     private static HostFile file(String path, String text) {
-        return new HostFile(path, Sha256.of(text.getBytes(StandardCharsets.UTF_8)), "600", "0:0", text);
+        return new HostFile(path, Sha256.of(text.getBytes(StandardCharsets.UTF_8)), "600", "0:0", text, 100);
     }
 
     private DiscoveredMember discovered(String host) {
