@@ -67,8 +67,7 @@ public sealed interface CallResolution {
             }
             // Without a digest of the arguments, the subjects are the only evidence that this is the same call.
             if (change.arguments().isEmpty()
-                    && module.diff(observer.observe(call), call) instanceof Change.Some<S> some
-                    && change.isUnrelatedTo(some.acts())) {
+                    && neededActs(observer).filter(change::isUnrelatedTo).isPresent()) {
                 return Optional.empty();
             }
             ModuleCall<A> done = call.done(change.done());
@@ -79,10 +78,16 @@ public sealed interface CallResolution {
                 // The module may reject its own finished work, as a command does whose `creates` path was removed.
                 case Change.Blocked<S> _ ->
                     change.reversal().isPresent()
-                            && module.diff(observer.observe(call), call) instanceof Change.Some<S> some
-                            && change.explains(some.acts());
+                            && neededActs(observer).filter(change::explains).isPresent();
             };
             return nothingLeft ? Optional.of(new Recalled<>(with(done, finished), state)) : Optional.empty();
+        }
+
+        /** Returns the acts that the call would need if it had never run; empty if it needs none or is blocked. */
+        private Optional<List<Act>> neededActs(Observer<A, S> observer) throws Failure, InterruptedException {
+            return module.diff(observer.observe(call), call) instanceof Change.Some<S> some
+                    ? Optional.of(some.acts())
+                    : Optional.empty();
         }
 
         /** Returns a copy without the change recorded by the resumed run, so that a retry executes the call again. */
