@@ -154,7 +154,7 @@ public final class TestRoll {
     }
 
     /** Starts a run in the background. */
-    FutureTask<LocalCommand.Result> begin(Path playbook, String... arguments) {
+    public FutureTask<LocalCommand.Result> begin(Path playbook, String... arguments) {
         List<String> all = new ArrayList<>(List.of("-y"));
         all.addAll(Arrays.asList(arguments));
         return begin(() -> rappel("run", playbook, all.toArray(String[]::new)));

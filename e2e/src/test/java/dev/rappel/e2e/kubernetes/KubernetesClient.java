@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,10 @@ public final class KubernetesClient implements AutoCloseable {
             int relists,
             int mostUnready,
             Map<String, Duration> unready) {
+        public Duration longestUnready() {
+            return Collections.max(unready.values());
+        }
+
         /** Asserts that nothing was lost, and that never more than one API server was unready. */
         public void assertStayedAvailable() {
             System.out.println("Kubernetes client: " + this);

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.cluster.ClusterSpec;
@@ -8,6 +10,8 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.kubeadm.ControlPlane;
 import dev.rappel.lab.process.ProgressListener;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** A lab whose first three hosts are control plane nodes with stacked etcd. */
@@ -35,6 +39,22 @@ public record KubernetesSite(TestSite site, TestRoll roll) {
     /** Starts a client of these hosts; the first one's API server must be ready. */
     public KubernetesClient client(List<LabHost> hosts) throws Exception {
         return KubernetesClient.start(ControlPlane.kubeconfig(roll.directory()), hosts);
+    }
+
+    /** Waits until a shell command succeeds on a host. */
+    public void await(String host, String command) throws Exception {
+        Instant end = Instant.now().plus(Duration.ofMinutes(4));
+        while (!site.host(host).exec(command).ok()) {
+            assertThat(Instant.now()).as("%s on %s", command, host).isBefore(end);
+            Thread.sleep(Duration.ofMillis(500));
+        }
+    }
+
+    /** Waits until the API servers of the first three hosts are ready. */
+    public void awaitReady() throws Exception {
+        for (String host : roll.hosts()) {
+            await(host, "kubectl get --raw /readyz --request-timeout=3s");
+        }
     }
 
     public void down() throws Exception {

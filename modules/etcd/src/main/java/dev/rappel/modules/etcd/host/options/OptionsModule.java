@@ -55,9 +55,9 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
     public static final ModuleSpec<OptionsArguments> SPEC =
             ModuleSpec.of("etcd.options", OptionsArguments.class, """
                 Sets options of the member wherever they are defined: as a flag in the unit, as \
-                        a variable, or in the configuration file. A new option is added to the \
-                        configuration file or to a drop-in. The installed binary validates the values \
-                        before any file is changed; they take effect after `etcd.start`.\
+                a variable, or in the configuration file. A new option is added to the \
+                configuration file or to a drop-in. The installed binary validates the values \
+                before any file is changed; they take effect after `etcd.start`.\
                 """, """
                 - name: Write raft snapshots more often
                   etcd.options:

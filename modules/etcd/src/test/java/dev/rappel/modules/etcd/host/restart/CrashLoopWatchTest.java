@@ -60,6 +60,7 @@ final class CrashLoopWatchTest {
             public ScriptResult run(Script script) throws InterruptedException {
                 String text = script.text()
                         .replace("/var/log/pods", directory.toString())
+                        .replace("/etc/kubernetes/manifests", directory.toString())
                         .replace("/proc/", directory + "/proc/");
                 return super.run(new Script(
                         "systemctl() { echo running; }\n" + text,
@@ -68,6 +69,9 @@ final class CrashLoopWatchTest {
                         script.deadline()));
             }
         };
+        Files.writeString(
+                directory.resolve("etcd.yaml"),
+                "metadata:\n  namespace: kube-system\nspec:\n  containers:\n  - command:\n    - etcd\n");
         CrashLoopWatch pod = new CrashLoopWatch("etcd", true);
         Path logs = Files.createDirectories(directory.resolve("kube-system_etcd-node_0a/etcd"));
         for (int start : List.of(7, 7, 8, 9)) { // 7 ended with the reboot

@@ -1,4 +1,4 @@
-package dev.rappel.modules;
+package dev.rappel.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
