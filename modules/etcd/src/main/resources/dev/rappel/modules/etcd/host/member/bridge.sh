@@ -1,11 +1,12 @@
 # shellcheck shell=sh
-# Forwards a stopped member's loopback port to another member until the kubelet is about to start the new pod. Before it
-# does, the kubelet replaces the mirror pod through the local API server, and would wait 34 s if that had no etcd.
+# Forwards a stopped member's loopback port to another member until the kubelet is about to start it again. For a new
+# manifest, the kubelet first replaces the mirror pod through the local API server, and waits 34 s if that has no etcd.
 # Runs as a transient unit, so systemd closes the port however this ends.
 # $1 the loopback address, $2 the other member's address, $3 the kubelet's pods directory, $4 systemd-socket-proxyd
 pods() { echo "$3"/* "$3"/*/containers/etcd/*; }
 before=$(pods "$@")
 proxy=
+trap '[ -z "$proxy" ] || kill -KILL "$proxy"' EXIT
 while sleep 0.05; do
   # A static pod's directory is created right after its mirror pod; a termination log, right before each container.
   now=$(pods "$@")

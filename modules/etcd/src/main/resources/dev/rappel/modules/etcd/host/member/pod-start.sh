@@ -36,6 +36,7 @@ serves() {
 } > /dev/null
 
 # Starts bridge.sh if an API server uses the running member's loopback port. Without it the restart is only slower.
+# $1 its text, $2 its timeout
 start_bridge() {
   [ -n "$pid" ] && grep -qsx kube-apiserver /proc/[0-9]*/comm || return 0
   loopback=$(flag listen-client-urls | tr , '\n' | sed -n 's,^https\?://\(127\.[0-9.]*:[0-9]*\|\[::1\]:[0-9]*\)$,\1,p' | head -n 1)
@@ -48,7 +49,7 @@ start_bridge() {
     '$6 != "true" { sub(/,.*/, "", $5); if ($5 != "" && index(own ",", $5 ",") == 0) print $5 }'); do
     etcdctl_at "$other" get health > /dev/null || continue
     printf '%s\n' "$1" > /run/$bridge_unit.sh
-    systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec=90 -p KillSignal=SIGKILL \
+    systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec="$2" -p KillSignal=SIGKILL \
       /bin/sh /run/$bridge_unit.sh "$loopback" "${other#*://}" "$pods" "$proxy"
     return 0
   done
@@ -88,9 +89,10 @@ if draft_of "$manifest"; then
   has_image "$(image_of "$draft")" || fail "the image $(image_of "$draft") is not on this host"
   keep_image
   copy_draft
-  start_bridge "$3"
+  start_bridge "$3" "$2"
   mv -f -T -- "$new" "$manifest" && rm -f -- "$draft" "$draft.of" || exit
 elif [ -n "$old_pid" ]; then
+  start_bridge "$3" "$2"
   kill "$old_pid"
 fi
 
