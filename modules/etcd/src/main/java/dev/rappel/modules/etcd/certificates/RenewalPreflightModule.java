@@ -132,25 +132,28 @@ public final class RenewalPreflightModule
     }
 
     @Override
-    public Optional<Message> message(State state, ModuleCall<RenewalPreflightArguments> call) {
-        List<String> shown = state.unused.stream().limit(MAX_UNUSED_SHOWN).toList();
-        String more =
-                shown.size() < state.unused.size() ? " and " + (state.unused.size() - shown.size()) + " more" : "";
-        return shown.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Message(new Value.Text("not used: " + String.join(", ", shown) + more), 0));
-    }
-
-    @Override
     public Change<State> diff(State state, ModuleCall<RenewalPreflightArguments> call) {
         List<ClusterProblem> problems = state.renewal.problems();
         if (!problems.isEmpty()) {
             return new Change.Blocked<>(ClusterProblem.seen(problems), ClusterProblem.help(problems));
         }
-        return state.renewal.step() == RenewalStep.NONE || call.done().isPresent()
+        List<Act> checks = new ArrayList<>();
+        if (state.renewal.step() != RenewalStep.NONE) {
+            checks.add(Act.quiet(Act.Kind.CHECK, "step", state.renewal.description()));
+        }
+        if (!state.unused.isEmpty()) {
+            checks.add(Act.quiet(Act.Kind.CHECK, "not used:", abbreviated(state.unused)));
+        }
+        return checks.isEmpty() || call.done().isPresent()
                 ? new Change.None<>()
-                : new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CHECK, "step", state.renewal.description())), state, Set.of());
+                : new Change.Some<>(checks, state, Set.of());
+    }
+
+    private static String abbreviated(List<String> files) {
+        int omitted = files.size() - MAX_UNUSED_SHOWN;
+        return omitted <= 0
+                ? String.join(", ", files)
+                : String.join(", ", files.subList(0, MAX_UNUSED_SHOWN)) + " and " + omitted + " more";
     }
 
     @Override
