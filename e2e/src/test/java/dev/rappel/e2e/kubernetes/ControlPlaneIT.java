@@ -141,8 +141,7 @@ final class ControlPlaneIT {
               become: true
               serial: 1
               tasks:
-                - shell: touch /run/frozen; pkill -STOP -x kube-apiserver
-                  disrupts: host
+                - shell: {cmd: touch /run/frozen; pkill -STOP -x kube-apiserver, disrupts: kube-apiserver}
             """);
         try {
             var result = roll.rappel("run", playbook, "-y", "-ekubernetes_ready_timeout=8s");
@@ -170,7 +169,7 @@ final class ControlPlaneIT {
             site.await("etcd1", "systemctl is-active rappel-etcd-bridge");
             ProcessHandle.current()
                     .children()
-                    .filter(child -> child.info().commandLine().orElse("").contains(playbook.toString()))
+                    .filter(child -> child.info().command().orElse("").endsWith("/java"))
                     .forEach(ProcessHandle::destroyForcibly);
             assertThat(first.get().ok()).isFalse();
             var resumed = roll.resume();
@@ -191,9 +190,12 @@ final class ControlPlaneIT {
     @Test
     @Order(6)
     void a_member_that_crashes_is_rolled_back_with_its_own_log() throws Exception {
-        String before = exec(roll, "etcd1", "cat " + MANIFESTS + "etcd.yaml");
-        assertThat(run(roll, ROLLED_BACK, option("listen-metrics-urls: 'http://127.0.0.1:22'")))
-                .contains("address already in use");
+        String before = exec(
+                roll,
+                "etcd1",
+                "cp /etc/kubernetes/pki/etcd/ca.crt /root/unmounted.crt; cat " + MANIFESTS + "etcd.yaml");
+        assertThat(run(roll, ROLLED_BACK, option("peer-trusted-ca-file: /root/unmounted.crt")))
+                .contains("unmounted.crt: no such file");
         assertThat(exec(roll, "etcd1", "cat " + MANIFESTS + "etcd.yaml")).isEqualTo(before);
         site.awaitReady();
     }
@@ -222,9 +224,19 @@ final class ControlPlaneIT {
         assertThat(roll.rappel("plan", RESTART, RESTART_ALL).status()).isZero();
     }
 
-    /** Last, because the lab's own tools do not know the new CA. */
     @Test
     @Order(8)
+    void plain_reboots_keep_the_api_available() throws Exception {
+        Path playbook = roll.written("reboot.yml", "- {hosts: 'etcd1,etcd3', become: true, tasks: [reboot: {}]}");
+        try (KubernetesClient client = site.client()) {
+            run(roll, 0, playbook);
+            client.stop().assertStayedAvailable();
+        }
+    }
+
+    /** Last, because the lab's own tools do not know the new CA. */
+    @Test
+    @Order(9)
     void a_change_of_ca_keeps_the_api_available() throws Exception {
         Path files = Files.createDirectories(roll.directory().resolve("certificates"));
         String directory = "-eetcd_certificates=" + files;
