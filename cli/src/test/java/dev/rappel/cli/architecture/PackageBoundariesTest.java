@@ -37,9 +37,9 @@ final class PackageBoundariesTest {
             "ArchiveArchitectureReader ArchiveVersionReader ConfigFileInstaller ConfigValidator CrashLoopWatch"
                     + " DataMountCheck DiscoveredMember HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
-                    + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartGuard"
-                    + " RevocationListCheck RollbackCompatibilityCheck RollbackVersion StartupFilesCheck"
-                    + " StartupPlacesCheck UnreadableWalEntries V2KeysCheck VersionChangeCheck");
+                    + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartBlockers"
+                    + " RestartGuard RevocationListCheck RollbackCompatibilityCheck RollbackVersion StartupFilesCheck"
+                    + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 
     @ArchTest
     static final ArchRule cli = boundary("cli", "");

@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.cluster;
 
+import dev.rappel.modules.ScriptFactory;
+
 /** Shell functions that locate the etcd process on a host. */
 public final class EtcdProcessScript {
     private EtcdProcessScript() {}
@@ -8,12 +10,13 @@ public final class EtcdProcessScript {
      * {@code find_etcd MAIN_PID CONTROL_GROUP} sets {@code pid} and {@code exe}, both empty if the
      * unit has no etcd process. It also finds an etcd that a wrapper script started.
      *
-     * <p>{@code find_pod} does the same for a static pod, and sets {@code uid} to the pod's UID.
+     * <p>{@code find_pod} does the same for a static pod, and sets {@code uid} to the pod's UID. {@code
+     * locate_manifest} finds its manifest.
      *
      * <p>{@code etcd_elsewhere} lists other etcd instances on the host, for {@link
      * OtherEtcdInstances}.
      */
-    public static final String SCRIPT = """
+    public static final String SCRIPT = ScriptFactory.text(EtcdProcessScript.class, "pod-manifest.sh") + """
         is_etcd() {
           runs=$(readlink "/proc/$1/exe") || return 1
           case "${runs##*/}" in etcd*) pid=$1 exe=$runs ;; *) return 1 ;; esac

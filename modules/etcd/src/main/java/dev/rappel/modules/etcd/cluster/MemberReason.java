@@ -10,7 +10,7 @@ import dev.rappel.modules.etcd.rpc.RpcReason;
  * reasons.
  */
 public enum MemberReason implements Failure.Reason {
-    /** systemd reports that the member's unit has no process. */
+    /** The member's unit or static pod has no process. */
     NOT_RUNNING,
     /** Neither the unit nor a static pod exists; etcd may be started some other way. */
     UNIT_NOT_FOUND,

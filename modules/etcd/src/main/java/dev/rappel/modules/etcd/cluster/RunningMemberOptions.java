@@ -53,7 +53,13 @@ record RunningMemberOptions(
             find_pod
             main=$pid
             if [ -z "$pid" ]; then
-                etcd_elsewhere
+                others=$(etcd_elsewhere)
+                locate_manifest
+                if [ -n "$manifest" ] && ! printf %s "$others" | grep -qv '^servers '; then
+                    echo "$manifest"
+                    exit 9
+                fi
+                echo "$others"
                 exit 6
             fi
         fi
@@ -112,6 +118,11 @@ record RunningMemberOptions(
                     .reason(reply.status() == 5 ? MemberReason.PROCESS_NOT_FOUND : MemberReason.UNIT_NOT_FOUND)
                     .why(other.why(unit, reply.status() == 5))
                     .help(other.help());
+        } else if (reply.status() == 9) {
+            throw Failure.of(Failure.Kind.FAILED, "etcd is not running on " + host.name())
+                    .reason(MemberReason.NOT_RUNNING)
+                    .why("the static pod " + reply.out().strip() + " has no process")
+                    .help("check: tail /var/log/pods/kube-system_etcd-*/etcd/*.log");
         } else if (reply.status() == 7) {
             throw Failure.of(Failure.Kind.FAILED, "cannot query the unit " + unit + " on " + host.name())
                     .why("systemctl show did not respond")

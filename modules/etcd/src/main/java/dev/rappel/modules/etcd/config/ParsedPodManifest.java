@@ -6,6 +6,7 @@ import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlReader;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -106,6 +107,36 @@ public record ParsedPodManifest(
                                 && url.text().matches("/health(\\?.*)?")
                                 && !url.text().contains("exclude=NOSPACE"))
                 .findFirst();
+    }
+
+    /** Returns where a path in the etcd container is on the host; empty unless it is on a {@code hostPath} volume. */
+    public Optional<String> hostPath(String path) {
+        Optional<YamlNode> root = YamlReader.read(
+                new SourceText(this.path, text), YamlReader.Dialect.VARIABLES, new DiagnosticCollector());
+        Optional<YamlNode> mount = items(child(etcdContainer(root), "volumeMounts"))
+                .filter(each -> (path + "/").startsWith(mountPath(each) + "/"))
+                .max(Comparator.comparingInt(each -> mountPath(each).length()));
+        if (mount.isEmpty() || child(mount, "subPathExpr").isPresent()) {
+            return Optional.empty();
+        }
+        String below = path.substring(mountPath(mount.get()).length());
+        return items(child(child(root, "spec"), "volumes"))
+                .map(Optional::of)
+                .filter(volume -> scalar(volume, "name").equals(scalar(mount, "name")))
+                .findFirst()
+                .flatMap(volume -> scalar(child(volume, "hostPath"), "path"))
+                .map(base -> base + "/" + scalar(mount, "subPath").orElse("") + below)
+                .map(joined -> joined.replaceAll("/+", "/").replaceFirst("/$", ""));
+    }
+
+    private static String mountPath(YamlNode mount) {
+        return scalar(Optional.of(mount), "mountPath").orElse("").replaceFirst("/+$", "");
+    }
+
+    private static Optional<String> scalar(Optional<YamlNode> node, String key) {
+        return child(node, key)
+                .filter(YamlNode.Scalar.class::isInstance)
+                .map(value -> ((YamlNode.Scalar) value).text());
     }
 
     public Optional<String> imageName() {

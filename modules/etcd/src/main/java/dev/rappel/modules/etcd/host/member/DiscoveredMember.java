@@ -320,6 +320,15 @@ public record DiscoveredMember(
                 .filter(value -> !value.isEmpty());
     }
 
+    /**
+     * Returns the location on the host of the path in an option. For a static pod it is empty unless the path is on a
+     * {@code hostPath} volume.
+     */
+    public Optional<String> hostPath(String option) {
+        return option(option)
+                .flatMap(path -> manifest().map(pod -> pod.hostPath(path)).orElse(Optional.of(path)));
+    }
+
     /** Returns the static pod manifest; empty for a systemd unit. */
     public Optional<ParsedPodManifest> manifest() {
         return texts.stream()

@@ -21,7 +21,7 @@ public final class MemberScripts {
     public static final String STAGING_DIRECTORY = "/var/lib/rappel/etcd";
 
     /** The shell functions that find a static pod's process, manifest and images. */
-    static final String POD_FUNCTIONS =
+    public static final String POD_FUNCTIONS =
             EtcdProcessScript.SCRIPT + MemberDiscovery.text("pod.sh") + MemberDiscovery.text("pod-images.sh");
 
     private MemberScripts() {}

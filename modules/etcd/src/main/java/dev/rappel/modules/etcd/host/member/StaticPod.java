@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /**
  * A kubeadm-style static pod. The kubelet restarts etcd as soon as its manifest changes, so all
- * edits go to a draft, which replaces the manifest once the member may be restarted.
+ * edits go to a draft, which replaces the manifest once the member may be restarted. To stop the member,
+ * its manifest is parked in a directory that the kubelet ignores.
  */
 public final class StaticPod implements Supervisor {
     private static final Duration MARGIN = Duration.ofSeconds(60);
@@ -63,17 +64,39 @@ public final class StaticPod implements Supervisor {
     }
 
     @Override
-    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts) {
-        return Optional.empty();
+    public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
+        return park(member, timeouts, "stop");
+    }
+
+    @Override
+    public Step disable(DiscoveredMember member, MemberTimeouts timeouts) {
+        return park(member, timeouts, "disable");
+    }
+
+    private static Step park(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+        return MemberScripts.pod(
+                "pod-stop.sh",
+                timeouts.stop().plus(MARGIN),
+                member.unit(),
+                Long.toString(Math.max(1, timeouts.stop().toSeconds())),
+                action,
+                member.hostPath("data-dir").orElse(""));
+    }
+
+    /** Whether the manifest has been moved out of the kubelet's sight, to stop the member. */
+    private static boolean isParked(DiscoveredMember member) {
+        return !member.property("Parked").isEmpty();
     }
 
     /**
-     * Returns the rollback steps. No stop step is needed, because the kubelet stops the pod when the previous
-     * manifest is restored.
+     * Returns the rollback steps. A member that was stopped stays stopped. Any other needs no stop step, because the
+     * kubelet stops the pod when the previous manifest is restored.
      */
     @Override
     public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
-        return new Undo.Steps(List.of(), List.of(start(member, timeouts)));
+        return isParked(member) && member.process().isEmpty()
+                ? new Undo.Steps(List.of(member.startsWithHost() ? stop(member, timeouts) : disable(member, timeouts)))
+                : new Undo.Steps(List.of(), List.of(start(member, timeouts)));
     }
 
     @Override

@@ -23,11 +23,11 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod {
      */
     Step start(DiscoveredMember member, MemberTimeouts timeouts);
 
-    /**
-     * Stops the member and waits until it has exited; empty if this supervisor cannot keep it
-     * stopped.
-     */
-    Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts);
+    /** Returns a step that stops the member until it is started or its host reboots, and waits for it to exit. */
+    Step stop(DiscoveredMember member, MemberTimeouts timeouts);
+
+    /** Returns a step that stops the member, and keeps it from starting with its host. */
+    Step disable(DiscoveredMember member, MemberTimeouts timeouts);
 
     /**
      * Returns the rollback steps that restart the member once its binary and files are restored.

@@ -1,8 +1,10 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -37,8 +39,14 @@ public final class SystemdUnit implements Supervisor {
     }
 
     @Override
-    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts) {
-        return Optional.of(control(member, timeouts, "stop"));
+    public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
+        return control(member, timeouts, "stop");
+    }
+
+    @Override
+    public Step disable(DiscoveredMember member, MemberTimeouts timeouts) {
+        return new Step.Run(Script.of(
+                "systemctl disable --now -- \"$1\"", timeouts.stop().plus(MARGIN), new Value.Text(member.unit())));
     }
 
     @Override

@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
@@ -58,7 +59,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
                     quorum and transfers leadership. The interruption lasts until `etcd.start` or \
                     `systemd` starts the member, along with its dependent services. A \
                     rollback starts the previous binary, unless it can no longer read the data. \
-                    Static pods are not supported.\
+                    A static pod is stopped by parking its manifest, until `etcd.start` or the next boot.\
                     """, """
                     - name: Stop the member
                       etcd.stop:
@@ -103,22 +104,19 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
         if (!member.isUnit()) {
             return VersionChangeCheck.noUnit(member).blocked();
         }
-        Optional<Step> stop = member.supervisor().stop(member, timeouts(member, call));
-        if (stop.isEmpty()) {
-            return new Change.Blocked<>(
-                    "the member is a static pod, which the kubelet would restart immediately",
-                    "remove this task: `etcd.binary` and `etcd.config` prepare a new manifest, and `etcd.start`"
-                            + " uses it to restart the pod");
-        }
+        Step stop = member.supervisor().stop(member, timeouts(member, call));
         if (!state.running()) {
             return new Change.None<>();
+        }
+        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        if (member.isPod() && refusal.isPresent()) {
+            return refusal.get().blocked();
         }
         if (member.process().isEmpty() && member.property("ActiveState").equals("active")) {
             OtherEtcdInstances other = member.otherInstances();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
-        Act act = Act.quiet(
-                        Act.Kind.INTERRUPT, member.unit(), "stop" + MemberRestartModule.dependents(member), stop.get())
+        Act act = Act.quiet(Act.Kind.INTERRUPT, member.unit(), "stop" + MemberRestartModule.dependents(member), stop)
                 // The script's parameters describe the process, which may not run yet in
                 // the plan.
                 .withDetails(Map.of("action", "stop"))

@@ -95,6 +95,12 @@ elif [ -n "$old_pid" ]; then
   start_bridge "$3" "$2"
   kill "$old_pid"
 fi
+if [ -n "$parked" ]; then
+  mv -T -- "$manifest" "$folder/$1" || exit
+  sync -- "$folder" 2>/dev/null || sync
+fi
+rm -f -- "$stopping" "$boot_link" "$boot_unit" "$parking/$1"
+rmdir -- "$parking" 2>/dev/null
 
 end=$(($(now) + $2)) why=
 while [ -z "$why" ]; do

@@ -1,7 +1,4 @@
 # A member that a kubelet starts: find_pod tells its process, and this its manifest.
-kubelet_config=/var/lib/kubelet/config.yaml
-# Prints a setting of the kubelet's. $1 its name
-kubelet_setting() { sed -n "s/^$1: *[\"']*\([^\"' ]*\).*/\1/p" "$kubelet_config" 2>/dev/null; }
 # Prints the image that a manifest names
 image_of() { sed -n "s/^ *-* *image: *[\"']*\([^\"' ]*\).*/\1/p" "$1" | head -n 1; }
 # A new manifest is written beside the folder, and moved there when the member may stop: the kubelet obeys at once. One
@@ -11,26 +8,32 @@ draft_of() {
   draft=$drafts/${1##*/}
   { read -r l < "$draft.of"; } 2>/dev/null && [ "$l" = "$(sha256sum < "$1")" ] && ! cmp -s "$draft" "$1"
 }
+# The unit that returns a parked manifest at the next boot, and the file that marks an unfinished stop
+boot_unit=/etc/systemd/system/rappel-etcd-manifest.service
+boot_link=/etc/systemd/system/multi-user.target.wants/${boot_unit##*/}
+stopping=/run/rappel-etcd-stopping
 # Sets manifest, and says in systemd's words how it runs
 find_manifest() {
-  folder=$(kubelet_setting staticPodPath) rivals=
-  for f in "${folder:=/etc/kubernetes/manifests}"/*; do
-    if [ ! -f "$f" ] || ! grep -qE "^ *(- +|command:.*)[\"']?(/[^ \"']*/)?etcd[\"']?(,.*|\])? *$" "$f"; then continue; fi
-    if [ -z "$manifest" ]; then manifest=$f; else rivals="$rivals $f"; fi
-  done
+  locate_manifest
   [ -n "$manifest" ] || return 0
   find_pod
   kubelet=$(systemctl is-active kubelet 2>/dev/null)
   # It starts whatever has ended, and all that is there when it starts itself.
   case $pid/$kubelet in /active | /activating) runs=activating/start ;; /*) runs=inactive/dead ;; *) runs=active/running ;; esac
+  enabled=$(systemctl is-enabled kubelet 2>/dev/null)
+  if [ -n "$parked" ]; then
+    if [ -n "$pid" ] || [ -e "$stopping" ]; then runs=deactivating/stop; else runs=inactive/dead; fi
+    [ -e "$boot_link" ] || enabled=disabled
+  fi
   show="Id=${manifest##*/}
 LoadState=loaded
 ActiveState=${runs%/*}
 SubState=${runs#*/}
 MainPID=${pid:-0}
-UnitFileState=$(systemctl is-enabled kubelet 2>/dev/null)
+UnitFileState=$enabled
 Kubelet=$kubelet
-Manifest=$manifest
+Manifest=$folder/${manifest##*/}
+Parked=$parked
 Owner=$(managed_by | head -n 1)
 ApiServer=$(if [ ! -e "$folder/kube-apiserver.yaml" ]; then echo none; elif pgrep -x kube-apiserver > /dev/null; then echo runs; else echo down; fi)
 Rivals=${rivals# }"

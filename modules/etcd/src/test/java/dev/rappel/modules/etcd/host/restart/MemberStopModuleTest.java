@@ -74,13 +74,13 @@ final class MemberStopModuleTest {
     }
 
     @Test
-    void a_static_pod_is_refused_with_a_remedy() {
-        DiscoveredMember pod =
-                TestMember.of("show ActiveState=active", TestMember.text("manifest", "/etcd.yaml", "kind: Pod\n"));
-        assertThat(planStop(pod))
-                .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        blocked -> assertThat(blocked.help()).contains("etcd.start"));
+    void a_static_pod_is_stopped_only_while_its_kubelet_runs() {
+        String manifest = TestMember.text("manifest", "/etcd.yaml", "kind: Pod\n");
+        assertThat(act(planStop(TestMember.of("show ActiveState=active", "show Kubelet=active", "pid 7", manifest)))
+                        .effects(Disruption.class))
+                .containsExactly(new Disruption(new Disruption.Container("etcd"), Disruption.Extent.LASTING));
+        assertThat(planStop(TestMember.of("show ActiveState=active", "show Kubelet=inactive", "pid 7", manifest)))
+                .isInstanceOf(Change.Blocked.class);
     }
 
     @Test
