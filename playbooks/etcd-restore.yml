@@ -11,6 +11,8 @@
 # After an interruption, run the playbook again. The old data is kept on each host, in a directory that the run prints.
 # To return to it, stop etcd on all hosts and rename that directory to `member`.
 #
+# Where etcd is a static pod, the host's kubelet and Kubernetes control plane are restarted afterwards, to drop their caches.
+#
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
@@ -48,6 +50,25 @@
         token: "{{restore.token}}"
         bump_revision: "{{restore.bump_revision}}"
         while_serving: "{{etcd_restore_while_serving}}"
+      register: restored
+
+- name: Kubernetes
+  hosts: etcd
+  become: true
+  allow_outage: true # the API servers still serve the old data from their caches, so all restart at once
+  tasks:
+    - name: Restart the kubelet
+      systemd:
+        name: kubelet
+        state: restarted
+      when: restored.static_pod && restored.changed
+
+    - name: Restart the control plane
+      kubernetes.restart:
+        component: "{{item}}"
+        watch: ["{{restored.data}}"]
+      loop: [kube-apiserver, kube-controller-manager, kube-scheduler]
+      when: restored.static_pod
 
 - name: After
   hosts: etcd

@@ -6,6 +6,7 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -38,16 +39,21 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     static MemberToRestore on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
-        Optional<String> directory = member.option("data-dir");
-        Map<String, String> state = directory.isEmpty()
-                ? Map.of()
-                : ScriptFactory.parseOutput(
-                        host.run(ScriptFactory.reading(
-                                ScriptFactory.text(MemberToRestore.class, "look.sh"),
-                                directory.get(),
-                                RestoreTool.find(member).orElse(""),
-                                walDir(member))),
-                        "cannot inspect the etcd data directory");
+        Optional<String> directory = member.hostPath("data-dir");
+        Map<String, String> state = new HashMap<>();
+        if (directory.isPresent()) {
+            state.putAll(ScriptFactory.parseOutput(
+                    host.run(ScriptFactory.reading(
+                            ScriptFactory.text(MemberToRestore.class, "look.sh"),
+                            directory.get(),
+                            RestoreTool.find(member).orElse(""),
+                            walDir(member))),
+                    "cannot inspect the etcd data directory"));
+        }
+        Optional<PodRestoreTool> podTool = PodRestoreTool.of(member);
+        if (podTool.isPresent() && podTool.get().isAvailable(host)) {
+            state.put("pod_tool", "yes");
+        }
         return new MemberToRestore(
                 host.name(),
                 member,
@@ -55,12 +61,16 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                 directory.isEmpty() ? StoredData.NONE : StoredData.read(host, directory.get(), state));
     }
 
+    /** The restore tool, as the plan names it. */
     String tool() {
-        return RestoreTool.find(member).orElseThrow();
+        return PodRestoreTool.of(member)
+                .map(tool -> "that of the image " + tool.image())
+                .or(() -> RestoreTool.find(member))
+                .orElseThrow();
     }
 
     String dataDir() {
-        return member.option("data-dir").orElseThrow();
+        return member.hostPath("data-dir").orElseThrow();
     }
 
     /** The directory in which the restored data is staged before it is renamed into place. */
@@ -83,8 +93,8 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     }
 
     private static String walDir(DiscoveredMember member) {
-        return member.option("wal-dir")
-                .filter(wal -> !wal.startsWith(member.option("data-dir").orElse("") + "/member/"))
+        return member.hostPath("wal-dir")
+                .filter(wal -> !wal.startsWith(member.hostPath("data-dir").orElse("") + "/member/"))
                 .orElse("");
     }
 
@@ -205,19 +215,18 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
 
     /** Whether the restore tool supports {@code --bump-revision}. */
     boolean canBumpRevision() {
-        return state.containsKey("bumps");
+        return PodRestoreTool.of(member).map(PodRestoreTool::canBumpRevision).orElse(state.containsKey("bumps"));
     }
 
     boolean isRunning() {
-        return member.process().isPresent() || member.property("ActiveState").equals("activating");
+        return member.process().isPresent() || member.property("ActiveState").matches("activating|deactivating");
     }
 
     /** Returns why no snapshot can be restored on this host. */
     Optional<ClusterProblem> blocker() {
-        if (member.isPod()) {
-            return problem(
-                    "its etcd is a static pod, and the restore tool is inside the image",
-                    "restore it manually, with the command in the text file next to the snapshot");
+        Optional<ClusterProblem> ofPod = member.isPod() ? podBlocker() : Optional.empty();
+        if (ofPod.isPresent()) {
+            return ofPod;
         }
         if (!member.isUnit() || member.installed().isEmpty()) {
             return problem(
@@ -225,7 +234,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                     "exclude such hosts, for example with -l 'etcd,!%s', and add them afterwards: etcd-replace-member.yml"
                             .formatted(host));
         }
-        if (RestoreTool.find(member).isEmpty()) {
+        if (!member.isPod() && RestoreTool.find(member).isEmpty()) {
             return problem(
                     "etcdutl %s is required to restore the snapshot, but is not installed"
                             .formatted(minor().orElseThrow()),
@@ -237,6 +246,31 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         return peerUrls().isEmpty()
                 ? problem("its configuration has no advertised peer URL", "set initial-advertise-peer-urls")
                 : Optional.empty();
+    }
+
+    private Optional<ClusterProblem> podBlocker() {
+        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        if (refusal.isPresent()) {
+            return problem(refusal.get().what(), refusal.get().help());
+        }
+        if (minor().isEmpty()) {
+            return problem(
+                    "the etcd version of the image in %s is unknown".formatted(member.property("Manifest")),
+                    "add the version's tag to the image name");
+        }
+        for (String option : List.of("data-dir", "wal-dir")) {
+            if (member.option(option).isPresent() && member.hostPath(option).isEmpty()) {
+                return problem(
+                        "its %s is not on a hostPath volume".formatted(option),
+                        "mount a directory of the host there, in " + member.property("Manifest"));
+            }
+        }
+        return state.containsKey("pod_tool")
+                ? Optional.empty()
+                : problem(
+                        "etcdutl %s is required to restore the snapshot, but the pod is not running and ctr does not find its image"
+                                .formatted(minor().orElseThrow()),
+                        "pull the image, or copy etcdutl from the matching release archive to /usr/local/bin");
     }
 
     private Optional<MinorVersion> minor() {

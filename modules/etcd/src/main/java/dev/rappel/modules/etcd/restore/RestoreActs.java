@@ -8,7 +8,9 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;
@@ -21,14 +23,15 @@ import java.util.stream.Stream;
 
 /** The acts that move a member into the new cluster, in execution order. */
 record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummary snapshot) {
-    /** Extra time for systemd's own overhead. */
-    private static final Duration MARGIN = Duration.ofSeconds(60);
+    private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(60);
 
     Act prepare() {
         String directory = member.stagingDirectory();
         String file = directory + "/snapshot.db";
         List<String> arguments = new ArrayList<>(List.of(member.dataDir()));
-        arguments.addAll(List.of(member.tool(), "snapshot", "restore", file));
+        Optional<PodRestoreTool> podTool = PodRestoreTool.of(member.member());
+        arguments.addAll(podTool.map(PodRestoreTool::command).orElseGet(() -> List.of(member.tool())));
+        arguments.addAll(List.of("snapshot", "restore", file));
         arguments.addAll(List.of("--name", member.name(), "--initial-cluster", args.members()));
         arguments.addAll(List.of("--initial-advertise-peer-urls", member.peerUrls()));
         if (!snapshot.hasHash()) {
@@ -39,9 +42,12 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                 directory,
                 "the data of the snapshot, %s, staged next to the current data, with the owner and group of %s"
                         .formatted(QuantityText.size(snapshot.content().size()), member.dataDir()),
-                step("folder.sh", MARGIN, member.dataDir(), member.owner()),
+                step(text("folder.sh"), DIRECTORY_TIMEOUT, member.dataDir(), member.owner()),
                 new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
-                step("unpack.sh", args.deadline(), arguments.toArray(String[]::new)));
+                step(
+                        (podTool.isPresent() ? PodRestoreTool.FUNCTIONS : "") + text("unpack.sh"),
+                        args.deadline(),
+                        arguments.toArray(String[]::new)));
     }
 
     Act stop() {
@@ -51,9 +57,8 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         "stop" + DependentUnits.describe(member.dependents()),
                         Optional.empty(),
                         true,
-                        List.of(service("stop")))
-                .withAddedEffects(
-                        List.of(new Disruption(new Disruption.Unit(member.unit()), Disruption.Extent.OUTAGE)));
+                        List.of(supervisor().stop(stopped(), timeouts())))
+                .withAddedEffects(List.of(new Disruption(supervisor().target(stopped()), Disruption.Extent.OUTAGE)));
     }
 
     Act replace() {
@@ -63,22 +68,36 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                 member.hasData()
                         ? "the restored data; the current data is kept as a backup next to it"
                         : "the restored data",
-                step("replace.sh", args.deadline(), member.dataDir(), member.walDir()));
+                step(text("replace.sh"), args.deadline(), member.dataDir(), member.walDir()));
     }
 
     Act start() {
-        return Act.quiet(Act.Kind.CHANGE, member.unit(), "start in the new cluster", service("start"));
+        return Act.quiet(
+                Act.Kind.CHANGE,
+                member.unit(),
+                "start in the new cluster",
+                supervisor().start(stopped(), timeouts()));
     }
 
     private static Step step(String script, Duration deadline, String... parameters) {
-        return new Step.Run(Script.of(
-                ScriptFactory.text(RestoreActs.class, script), deadline, ScriptFactory.values(Stream.of(parameters))));
+        return new Step.Run(Script.of(script, deadline, ScriptFactory.values(Stream.of(parameters))));
     }
 
-    private Step service(String verb) {
-        String seconds = Long.toString(Math.max(1, args.deadline().toSeconds()));
-        return MemberScripts.start(
-                args.deadline().multipliedBy(2).plus(MARGIN), member.unit(), seconds, verb, "", seconds, "");
+    private static String text(String script) {
+        return ScriptFactory.text(RestoreActs.class, script);
+    }
+
+    private Supervisor supervisor() {
+        return member.member().supervisor();
+    }
+
+    /** The member without its process, so that the steps are the same whenever that crashes or restarts. */
+    private DiscoveredMember stopped() {
+        return member.member().stopped();
+    }
+
+    private MemberTimeouts timeouts() {
+        return new MemberTimeouts(args.deadline(), args.deadline());
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
@@ -55,7 +56,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     public static final ModuleSpec<RestoreArguments> SPEC = ModuleSpec.of(
                     "etcd.restore", RestoreArguments.class, """
                     Restores the member from a snapshot into a new cluster. The host's own etcdutl or \
-                    etcdctl stages the data next to the current data; then the member is stopped, its \
+                    etcdctl, or that of a static pod's image, stages the data next to the current data; then the member is stopped, its \
                     old data is renamed and kept, and it is started. It serves once a majority of the \
                     new cluster runs. All hosts do this at the same time, with the shared values that \
                     `etcd.restore_preflight` returns.\
@@ -68,10 +69,14 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                         bump_revision: "{{restore.bump_revision}}"
                       become: true
                     """)
-            .results(new DeclaredOutput(
-                    "kept",
-                    ValueType.Simple.TEXT,
-                    "The directory that contains the member's previous data; empty if it had none."));
+            .results(
+                    new DeclaredOutput(
+                            "kept",
+                            ValueType.Simple.TEXT,
+                            "The directory that contains the member's previous data; empty if it had none."),
+                    new DeclaredOutput(
+                            "data", ValueType.Simple.TEXT, "The `member` directory that the restore replaces."),
+                    new DeclaredOutput("static_pod", ValueType.Simple.BOOL, "Whether the member is a static pod."));
 
     private final MemberDiscovery discovery;
     private final SnapshotReader snapshots;
@@ -171,7 +176,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         }
         return call.args().stage()
                 ? new Change.Some<>(acts, state.with(member.prepared(token)), Set.of())
-                : new Change.Some<>(acts, state.with(member.restored(token)), Set.of("kept"));
+                : new Change.Some<>(acts, state.with(member.restored(token)), Set.of("kept", "data"));
     }
 
     @Override
@@ -184,10 +189,15 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
             if (!reply.ok()) {
                 throw isDataAct
                         ? StepRunner.failure(act.subject() + " could not be created", reply)
-                        : JournalExplainer.failure(host.name(), act.subject(), reply);
+                        : JournalExplainer.failure(host.name(), act.subject(), log(host, call), reply);
             }
         }
         return ModuleCall.nothing();
+    }
+
+    private String log(HostAccess host, ModuleCall<RestoreArguments> call) throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        return member.supervisor().log(member.unit());
     }
 
     /** The values that the scripts record with the restored data. */
@@ -237,7 +247,11 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
 
     @Override
     public Value.MapValue result(State state, ModuleCall<RestoreArguments> call) {
-        return new ResultBuilder().put("kept", state.member.kept().orElse("")).fields();
+        return new ResultBuilder()
+                .put("kept", state.member.kept().orElse(""))
+                .put("data", state.member.member().hostPath("data-dir").orElse("") + "/member")
+                .put("static_pod", state.member.member().isPod())
+                .fields();
     }
 
     @Override
