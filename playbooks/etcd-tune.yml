@@ -5,7 +5,7 @@
 # tune=heartbeat  derives the heartbeat interval and election timeout from the slowest round trip between members. Suitable
 #                 values are left unchanged; -e etcd_heartbeat=500 -e etcd_election=2500 sets them explicitly
 # tune=disk       raises etcd's I/O and CPU priority and makes it the OOM killer's last choice, without a restart.
-#                 -e '{etcd_priorities: {Nice: -5}}' sets the priorities explicitly; {} removes them
+#                 -e '{etcd_priorities: {Nice: -5}}' sets the priorities explicitly; {} removes them. Skips static pods
 # tune=options    sets your own options: -e '{etcd_options: {snapshot-count: 5000, quota-backend-bytes: 8589934592}}'
 # tune=traffic    prioritizes outgoing peer traffic over client traffic. This helps when clients saturate the link, but
 #                 gives up the network card's multiple queues, so it is opt-in. -e etcd_traffic=absent removes it

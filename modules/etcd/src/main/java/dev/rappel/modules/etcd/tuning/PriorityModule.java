@@ -24,7 +24,7 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
             ModuleSpec.of("etcd.priority", PriorityArguments.class, """
                 Sets the member's I/O, CPU and OOM priorities: immediately for all threads of the running \
                 process, without a restart, and in a drop-in of its unit for the next start. The plan lists \
-                the settings that the disk's I/O scheduler ignores.\
+                the settings that the disk's I/O scheduler ignores. A static pod is skipped.\
                 """, """
                 - name: Prioritize etcd on its host
                   etcd.priority:
@@ -55,6 +55,9 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
     @Override
     public Change<PriorityState> diff(PriorityState state, ModuleCall<PriorityArguments> call) {
         Map<String, String> wanted = call.args().settings();
+        if (state.isPod()) {
+            return new Change.None<>();
+        }
         if (!state.isUnit() || state.runsOther()) {
             return new Change.Blocked<>(
                     unit(call) + " does not run etcd itself",
@@ -106,6 +109,14 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
     @Override
     public Undo undo(PriorityState before, ModuleCall<PriorityArguments> call, Change.Some<PriorityState> change) {
         return new Undo.Steps(List.of(set(call, before.installed())));
+    }
+
+    @Override
+    public Optional<Message> message(PriorityState state, ModuleCall<PriorityArguments> call) {
+        return state.isPod()
+                ? Optional.of(new Message(
+                        new Value.Text("skipped: etcd is a static pod, whose priorities the kubelet sets"), 0))
+                : Optional.empty();
     }
 
     @Override

@@ -40,6 +40,10 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
         return field("LoadState").equals("loaded");
     }
 
+    boolean isPod() {
+        return !isUnit() && !field("manifest").isEmpty();
+    }
+
     boolean runs() {
         return !field("pid").isEmpty();
     }

@@ -5,6 +5,8 @@ file=/etc/systemd/system/$1.d/50-priority.conf
 if [ "$(nice -n -1 nice 2>/dev/null)" -lt "$(nice)" ]; then echo nice_allowed=yes; fi
 if sh -c 'echo -1 > /proc/self/oom_score_adj' 2>/dev/null; then echo oom_allowed=yes; fi
 systemctl show -p LoadState -p ActiveState -- "$1"
+locate_manifest
+echo "manifest=$manifest"
 find_etcd "$(systemctl show -p MainPID --value -- "$1")" "$(systemctl show -p ControlGroup --value -- "$1")"
 echo "pid=$pid"
 [ -n "$pid" ] || exit 0
