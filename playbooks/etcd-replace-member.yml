@@ -11,6 +11,9 @@
 # etcd_remove is a comma-separated list of members to remove. A lost member is removed before the new one joins, a live
 # member afterwards. Then delete its host from the inventory, or the next run creates a new member there.
 #
+# With kubeadm's static pods, a node that has lost its data rejoins with its own manifest. For a new node, the run prints
+# the `kubeadm join` to run; then run this playbook again.
+#
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_address: rappel playbooks --copy etcd-tls.yml
 
@@ -25,6 +28,9 @@
         spare_hosts: true
         allow_alarms: true # free up space once all members are back: etcd-defrag.yml
       run_once: true
+
+    - name: Stop a member that has formed its own cluster
+      etcd.stray_member:
 
     - name: Remove the lost member
       etcd.lost_member:

@@ -19,6 +19,7 @@ import dev.rappel.modules.etcd.leadership.LeaderStepDownModule;
 import dev.rappel.modules.etcd.membership.JoinModule;
 import dev.rappel.modules.etcd.membership.LeaveModule;
 import dev.rappel.modules.etcd.membership.LostMemberModule;
+import dev.rappel.modules.etcd.membership.StrayMemberModule;
 import dev.rappel.modules.etcd.preflight.NextVersionModule;
 import dev.rappel.modules.etcd.preflight.PreflightModule;
 import dev.rappel.modules.etcd.restore.RestoreModule;
@@ -75,6 +76,7 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(LostMemberModule.SPEC, LostMemberModule::new),
                 new ModuleRegistration(JoinModule.SPEC, () -> new JoinModule(host.discovery(), host.start())),
                 new ModuleRegistration(LeaveModule.SPEC, () -> new LeaveModule(host.discovery())),
+                new ModuleRegistration(StrayMemberModule.SPEC, () -> new StrayMemberModule(host.discovery())),
                 new ModuleRegistration(NextVersionModule.SPEC, () -> new NextVersionModule(host.discovery())),
                 new ModuleRegistration(MeasureModule.SPEC, () -> new MeasureModule(host.discovery())),
                 new ModuleRegistration(PriorityModule.SPEC, PriorityModule::new),

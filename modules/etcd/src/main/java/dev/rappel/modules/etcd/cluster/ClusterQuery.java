@@ -30,7 +30,16 @@ public final class ClusterQuery {
      */
     public static ClusterState at(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections));
+        return StrayMembers.ignoring(DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections)));
+    }
+
+    /**
+     * Returns the hosts whose member has left the cluster to bootstrap its own, each with its entry in the cluster's
+     * member list. {@link #at} reports them as unresponsive.
+     */
+    public static Map<String, ListedMember> strayMembers(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return StrayMembers.in(DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections)));
     }
 
     /**

@@ -41,7 +41,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
      *
      * @param left the actions that remain until the host runs a voting member
      * @param refusal why the host cannot join
-     * @param warnings warnings about the state of the cluster after the play
+     * @param warnings warnings about the state of the cluster after the play, and steps left to the operator
      */
     public record State(List<Act> left, Optional<Failure> refusal, List<String> warnings) {
         private static final State DONE = new State(List.of(), Optional.empty(), List.of());
@@ -56,7 +56,8 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         Adds the host to the cluster as a voting member. A host without a member gets the binary, \
         unit and options of a healthy member, with its own names and addresses. The new member joins \
         as a learner with an empty data directory, and is promoted once it has caught up. \
-        Certificates and keys come from a directory that you provide.\
+        Certificates and keys come from a directory that you provide. A static pod rejoins with its own \
+        manifest; for a new node among static pods, the task prints the `kubeadm join` to run.\
         """, """
         - name: Add the new host to the cluster
           etcd.join:
@@ -117,10 +118,11 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                     UnreachableHostsCheck.check(
                             host.unreachableHosts(), call.excludedHosts().get(), leaving, locator);
                 }
-                return new State(
-                        voter ? List.of() : left(host, call, leaving, own),
-                        Optional.empty(),
-                        first ? warnings(leaving) : List.of());
+                JoinPlanner.Remaining remaining =
+                        voter ? JoinPlanner.Remaining.of(List.of()) : left(host, call, leaving, own);
+                List<String> warnings = new ArrayList<>(first ? warnings(leaving) : List.of());
+                remaining.instructions().ifPresent(warnings::add);
+                return new State(remaining.acts(), Optional.empty(), warnings);
             } catch (Failure refused) {
                 if (refused.kind() == Failure.Kind.UNREACHABLE) {
                     throw refused;
@@ -145,7 +147,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         return warnings;
     }
 
-    private List<Act> left(
+    private JoinPlanner.Remaining left(
             HostAccess host,
             ModuleCall<JoinArguments> call,
             MembersToRemove leaving,
@@ -153,13 +155,13 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
             throws Failure, InterruptedException {
         ClusterState cluster = leaving.cluster();
         if (own.isEmpty()) {
-            return new JoinPlanner(host, call, discovery, cluster, leaving).acts();
+            return new JoinPlanner(host, call, discovery, cluster, leaving).plan();
         }
-        return cluster.listed().stream()
+        return JoinPlanner.Remaining.of(cluster.listed().stream()
                 .filter(m ->
                         m.id() == own.get().status().id() && !leaving.listed().contains(m))
                 .map(m -> JoinStep.Promote.act(m.name(), m.peerUrls()))
-                .toList();
+                .toList());
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.options.ConfigValidator;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -47,13 +48,24 @@ record JoinPlanner(
         MembersToRemove leaving) {
 
     /**
-     * Returns the acts in order; none if the host's member is being removed.
+     * The remaining work.
+     *
+     * @param instructions what the operator must do instead
+     */
+    record Remaining(List<Act> acts, Optional<String> instructions) {
+        static Remaining of(List<Act> acts) {
+            return new Remaining(acts, Optional.empty());
+        }
+    }
+
+    /**
+     * Returns the acts in order; none if the host's member is being removed, or if kubeadm must add the host.
      *
      * @throws Failure of kind REFUSED if the host cannot join
      */
-    List<Act> acts() throws Failure, InterruptedException {
+    Remaining plan() throws Failure, InterruptedException {
         if (leaving.includesHost(host.name())) {
-            return List.of();
+            return Remaining.of(List.of());
         }
         DiscoveredMember newHost = discover(host);
         MemberReport.Answered template = JoinVersions.template(cluster)
@@ -68,6 +80,102 @@ record JoinPlanner(
                 .orElseThrow();
         DiscoveredMember member = discover(source);
         checkAddresses(remainingMembers());
+        if (newHost.isPod()) {
+            return Remaining.of(rejoinPod(newHost, template));
+        } else if (member.isPod()) {
+            return new Remaining(List.of(), Optional.of(kubeadmInstructions(template, member, newHost)));
+        }
+        return Remaining.of(copyMember(newHost, template, source, listed, member));
+    }
+
+    /** Checks the cluster for {@code kubeadm join}, and returns how to run it. */
+    private String kubeadmInstructions(
+            MemberReport.Answered template, DiscoveredMember member, DiscoveredMember newHost)
+            throws Failure, InterruptedException {
+        checkMembers(
+                newHost.node(),
+                remainingMembers().stream()
+                        .filter(m -> host.name().equals(leaving.learnerHosts().get(m.id())))
+                        .findFirst());
+        checkNoDowngrade(template);
+        String instructions = KubeadmJoin.instructions(host.name(), template.host(), member);
+        List<ListedMember> serving = leaving.listed().stream()
+                .filter(m -> !leaving.lost().contains(m))
+                .toList();
+        if (!serving.isEmpty()) {
+            throw refused(
+                    "%s must join before %s is removed".formatted(host.name(), MembersToRemove.names(serving)),
+                    leaving.lost().isEmpty()
+                            ? instructions
+                            : "first remove only the lost member: -e etcd_remove="
+                                    + leaving.lost().stream()
+                                            .map(MembersToRemove::name)
+                                            .collect(Collectors.joining(",")));
+        }
+        return instructions;
+    }
+
+    private void checkNoDowngrade(MemberReport.Answered template) throws Failure, InterruptedException {
+        if (template.status()
+                .downgrade()
+                .filter(MemberStatus.Downgrade::enabled)
+                .isPresent()) {
+            throw refused(
+                    "a downgrade is enabled, and no member can join until it has ended",
+                    PendingDowngradeProbe.CANCEL_HELP);
+        }
+        checkVersion(template, JoinVersions.minor(template));
+    }
+
+    /** Plans a new member on a node that still has its manifest and certificates, but no data. */
+    private List<Act> rejoinPod(DiscoveredMember pod, MemberReport.Answered template)
+            throws Failure, InterruptedException {
+        MinorVersion minor = JoinVersions.minor(template);
+        RejoiningPod rejoining = RejoiningPod.of(pod, minor);
+        Optional<ListedMember> existingLearner = remainingMembers().stream()
+                .filter(m -> m.peerUrls().equals(rejoining.peerUrls()))
+                .findFirst();
+        leaving.checkNewName(rejoining.name());
+        checkMembers(rejoining.name(), existingLearner);
+        checkVersion(template, minor);
+        if (existingLearner.isEmpty()
+                && (!pod.property("ActiveState").equals("inactive")
+                        || pod.startsWithHost()
+                        || !DataDirectories.of(pod).held(host).isEmpty())) {
+            throw refused(
+                    "the host has the static pod of an earlier member",
+                    "stop it and move its data aside with " + leaving.retireFirst(host.name()));
+        }
+        List<Act> acts = new ArrayList<>(rejoining.configure(initialCluster(rejoining.name(), rejoining.peerUrls())));
+        acts.addAll(membershipActs(
+                rejoining.name(), rejoining.peerUrls(), existingLearner, JoinStep.Start.ofPod(pod.unit())));
+        return acts;
+    }
+
+    /** Returns the acts that add, start and promote the configured member. */
+    private List<Act> membershipActs(
+            String name, List<String> peerUrls, Optional<ListedMember> existingLearner, Act start) throws Failure {
+        List<Act> acts = new ArrayList<>();
+        if (JoinVersions.mustCancelDowngrade(
+                cluster, remainingMembers().stream().filter(m -> !m.learner()).count())) {
+            acts.add(JoinStep.CancelDowngrade.act());
+        }
+        if (existingLearner.isEmpty()) {
+            acts.add(JoinStep.Add.act(name, peerUrls));
+        }
+        acts.add(start);
+        acts.add(JoinStep.Promote.act(name, peerUrls));
+        return acts;
+    }
+
+    /** Plans a new member as a copy of the template's unit. */
+    private List<Act> copyMember(
+            DiscoveredMember newHost,
+            MemberReport.Answered template,
+            HostAccess source,
+            ListedMember listed,
+            DiscoveredMember member)
+            throws Failure, InterruptedException {
         MinorVersion minor = minor(member, newHost);
         MemberConfig config = member.config(minor);
         checkVersion(template, minor);
@@ -90,8 +198,6 @@ record JoinPlanner(
         leaving.checkNewName(newHost.option("name").orElse(name));
         checkMembers(name, existingLearner);
         addresses.checkResolves(remainingMembers());
-        boolean cancel = JoinVersions.mustCancelDowngrade(
-                cluster, remainingMembers().stream().filter(m -> !m.learner()).count());
         ReferencedFiles references = new ReferencedFiles(
                 config,
                 member.process()
@@ -112,14 +218,7 @@ record JoinPlanner(
         acts.addAll(copy.acts(written));
         checkConfig(source, member, written, minor);
         checkCertificate(references, copy, peerUrls);
-        if (cancel) {
-            acts.add(JoinStep.CancelDowngrade.act());
-        }
-        if (existingLearner.isEmpty()) {
-            acts.add(JoinStep.Add.act(name, peerUrls));
-        }
-        acts.add(JoinStep.Start.act(member.unit(), copy.paths()));
-        acts.add(JoinStep.Promote.act(name, peerUrls));
+        acts.addAll(membershipActs(name, peerUrls, existingLearner, JoinStep.Start.act(member.unit(), copy.paths())));
         return acts;
     }
 
@@ -279,7 +378,6 @@ record JoinPlanner(
     private Optional<Act> clearHost(DiscoveredMember newHost, ReferencedFiles references, NameAndAddressMapping own)
             throws Failure, InterruptedException {
         Optional<String> defaultData = defaultMemberData(newHost);
-        String script = ScriptFactory.text(JoinPlanner.class, "holds.sh");
         String data = references
                 .dataDir()
                 .map(own::path)
@@ -287,8 +385,7 @@ record JoinPlanner(
                 .filter(path -> !defaultData.equals(Optional.of(path)))
                 .orElse("");
         String wal = references.path("wal-dir").map(own::path).orElse("");
-        List<String> held =
-                host.run(ScriptFactory.reading(script, data, wal)).out().lines().toList();
+        List<String> held = new DataDirectories(data, wal).held(host);
         if (!held.isEmpty()) {
             throw refused(
                     "found data of an earlier member in " + String.join(" and ", held),
@@ -298,28 +395,31 @@ record JoinPlanner(
                                     .formatted(
                                             host.name(),
                                             held.stream()
-                                                    .map("mv -T %1$s %1$s.old"::formatted)
+                                                    .map(JoinPlanner::moveCommand)
                                                     .collect(Collectors.joining(" && "))));
         } else if (defaultData.isEmpty() && newHost.process().isPresent()) {
             throw refused(
                     "%s already runs an etcd that is not a member of this cluster".formatted(newHost.unit()),
                     "stop it and move its data aside with " + leaving.retireFirst(host.name()));
         }
-        return defaultData.map(directory -> Act.quiet(
-                Act.Kind.REMOVE,
-                "default member",
-                "stop the empty single-member etcd on localhost; its data is kept in " + directory
-                        + "/member.removed-DATE",
-                ScriptFactory.step(ScriptFactory.text(JoinPlanner.class, "aside.sh"), newHost.unit(), directory, "")));
+        return defaultData
+                .map(directory -> new DataDirectories(directory, ""))
+                .map(directories -> Act.quiet(
+                        Act.Kind.REMOVE,
+                        "default member",
+                        "stop the empty single-member etcd on localhost; its data is kept in " + directories.kept(),
+                        newHost.supervisor().disable(newHost, MemberTimeouts.of(newHost, Optional.empty())),
+                        directories.moveAside()));
+    }
+
+    static String moveCommand(String path) {
+        return "mv -T " + ScriptFactory.quote(path) + " " + ScriptFactory.quote(path + ".old");
     }
 
     /** Returns the data and WAL paths of the host's own unit; {@code etcd.leave} moves no others aside. */
     private static List<String> ownDataPaths(DiscoveredMember newHost) {
-        return newHost.installed().filter(_ -> newHost.isUnit()).map(MinorVersion::of).map(newHost::config).stream()
-                .flatMap(config -> Stream.concat(
-                        newHost.dataDirectory(config).map(data -> data.path().replaceFirst("/*$", "/member")).stream(),
-                        config.value("wal-dir").stream()))
-                .toList();
+        DataDirectories own = DataDirectories.of(newHost);
+        return newHost.isUnit() ? List.of(own.data() + "/member", own.wal()) : List.of();
     }
 
     private Optional<String> defaultMemberData(DiscoveredMember newHost) throws Failure, InterruptedException {

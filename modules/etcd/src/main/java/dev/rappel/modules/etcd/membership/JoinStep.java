@@ -60,6 +60,10 @@ sealed interface JoinStep extends Effect {
             return Act.quiet(Act.Kind.CHANGE, unit, "enabled and started", ScriptFactory.step(script, arguments))
                     .withEffects(List.of(new Start()));
         }
+
+        static Act ofPod(String manifest) {
+            return Act.quiet(Act.Kind.CHANGE, manifest, "started").withEffects(List.of(new Start()));
+        }
     }
 
     /** Promotes the learner once it has caught up. */

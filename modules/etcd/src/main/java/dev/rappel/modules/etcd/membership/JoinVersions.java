@@ -46,7 +46,7 @@ final class JoinVersions {
                         .formatted(minors.getFirst(), minors.getLast()));
     }
 
-    private static MinorVersion minor(MemberReport.Answered member) {
+    static MinorVersion minor(MemberReport.Answered member) {
         return MinorVersion.parse(member.status().version()).orElse(new MinorVersion(0, 0));
     }
 

@@ -2,38 +2,35 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.restart.RestartGuard;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.version.MinorVersion;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Stops the member of a host, removes it from the cluster and keeps its data. */
 public final class LeaveModule implements Module<RemovalArguments, LeaveModule.State> {
@@ -42,20 +39,12 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
      *
      * @param member its entry in the member list, while it serves
      * @param voters the number of voters after the removal, including those that join first
-     * @param on whether the unit is active or enabled
-     * @param data the data directory; empty if unknown
-     * @param wal the WAL directory, if separate
+     * @param local the member's installation; empty on other hosts
      * @param held the directories that contain its data
      */
     public record State(
-            Optional<ListedMember> member,
-            int voters,
-            String unit,
-            boolean on,
-            String data,
-            String wal,
-            List<String> held) {
-        private static final State OTHER = new State(Optional.empty(), 0, "", false, "", "", List.of());
+            Optional<ListedMember> member, int voters, Optional<DiscoveredMember> local, List<String> held) {
+        private static final State OTHER = new State(Optional.empty(), 0, Optional.empty(), List.of());
 
         public State {
             held = List.copyOf(held);
@@ -65,7 +54,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     public static final ModuleSpec<RemovalArguments> SPEC =
             ModuleSpec.of("etcd.leave", RemovalArguments.class, """
                 Removes the named member: transfers leadership, stops it and removes it from the member \
-                list, then disables its unit and renames its data. A guard checks just beforehand that the \
+                list, then disables its unit or static pod and renames its data. A guard checks just beforehand that the \
                 cluster retains its quorum. Other hosts are not changed.\
                 """, """
                 - name: Remove the member of the old host
@@ -73,8 +62,6 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                     member: etcd2
                   become: true
                 """);
-
-    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
     private final MemberDiscovery discovery;
 
@@ -115,16 +102,13 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         }
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
-        if (leaving.on(host.name()).isPresent() && member.isPod()) {
-            throw Failure.of(Failure.Kind.REFUSED, "the member is managed by kubeadm and must be removed with kubeadm")
-                    .help("run kubeadm reset on " + host.name());
-        }
-        Optional<MemberConfig> config = member.installed()
-                .map(MinorVersion::of)
-                .filter(m -> member.isUnit())
-                .map(member::config);
-        if (config.isEmpty()) {
+        if (!member.isUnit() || member.installed().isEmpty()) {
             return State.OTHER;
+        }
+        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        if (member.isPod() && refusal.isPresent()) {
+            throw Failure.of(Failure.Kind.REFUSED, refusal.get().what())
+                    .help(refusal.get().help());
         }
         if (member.process().isPresent()
                 && leaving.on(host.name())
@@ -141,20 +125,11 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                 throw PeerContact.notLost(heard.get());
             }
         }
-        String data = member.dataDirectory(config.get())
-                .map(DiscoveredMember.DataDirectory::path)
-                .orElse("");
-        String wal =
-                config.get().value("wal-dir").filter(w -> w.startsWith("/")).orElse("");
         return new State(
                 leaving.on(host.name()).filter(m -> !MembersToRemove.isUnavailable(m, cluster)),
                 votersAfterRemoval(cluster, leaving),
-                member.unit(),
-                !member.property("ActiveState").matches("inactive|failed")
-                        || member.property("UnitFileState").startsWith("enabled"),
-                data,
-                wal,
-                host.run(ScriptFactory.reading(script("holds.sh"), data, wal)).lines());
+                Optional.of(member),
+                DataDirectories.of(member).held(host));
     }
 
     /**
@@ -173,12 +148,12 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         return (int) (others + joining);
     }
 
-    private static String script(String file) {
-        return ScriptFactory.text(LeaveModule.class, file);
-    }
-
     @Override
     public Change<State> diff(State state, ModuleCall<RemovalArguments> call) {
+        if (state.local.isEmpty()) {
+            return new Change.None<>();
+        }
+        DiscoveredMember local = state.local.get();
         List<Act> acts = new ArrayList<>();
         if (state.member.isPresent()) {
             if (!state.member.get().learner() && (state.voters == 0 || state.voters == 2)) {
@@ -189,37 +164,46 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                                         .formatted(state.member.get().name()),
                         "add a new host to the inventory group etcd, so that a new member joins first");
             }
-            // One of two voters cannot be removed once stopped, because the removal needs its vote.
-            boolean stopped = state.voters > 1;
-            acts.add(new Act(
-                            Act.Kind.INTERRUPT,
-                            state.unit,
-                            stopped
-                                    ? "stopped and removed from the cluster; %d voters remain".formatted(state.voters)
-                                    : "removed from the cluster; one voter remains",
-                            Optional.empty(),
-                            true,
-                            stopped ? List.of(systemctl("stop", state.unit)) : List.of())
-                    .withEffects(
-                            List.of(new PlannedMemberRemoval(state.member.get().id()))));
+            acts.add(removal(state.member.get(), state.voters, local));
         }
-        if (state.member.isPresent() || state.on || !state.held.isEmpty()) {
-            String kept = state.held.stream()
-                    .map(held -> state.data.isEmpty() ? held + "/removed-DATE" : state.data + "/member.removed-DATE")
-                    .distinct()
-                    .collect(Collectors.joining(" and "));
+        boolean enabled = !local.property("ActiveState").matches("inactive|failed") || local.startsWithHost();
+        if (state.member.isPresent() || enabled || !state.held.isEmpty()) {
+            DataDirectories directories = DataDirectories.of(local);
             acts.add(Act.quiet(
                     Act.Kind.CHANGE,
-                    state.unit,
-                    "disabled" + (kept.isEmpty() ? "" : "; its data is kept in " + kept),
-                    ScriptFactory.step(script("aside.sh"), state.unit, state.data, state.wal)));
+                    local.unit(),
+                    "disabled" + (state.held.isEmpty() ? "" : "; its data is kept in " + directories.kept()),
+                    local.supervisor().disable(local, timeouts(local)),
+                    directories.moveAside()));
         }
         return acts.isEmpty() ? new Change.None<>() : new Change.Some<>(acts, State.OTHER, Set.of());
     }
 
-    private static Step systemctl(String verb, String unit) {
-        return new Step.Run(
-                Script.of("systemctl \"$1\" -- \"$2\"", STOP_TIMEOUT, new Value.Text(verb), new Value.Text(unit)));
+    /**
+     * @param voters the number of voters after the removal
+     */
+    private static Act removal(ListedMember member, int voters, DiscoveredMember local) {
+        // One of two voters cannot be removed once stopped, because the removal needs its vote.
+        boolean stopped = voters > 1;
+        Act act = new Act(
+                        Act.Kind.INTERRUPT,
+                        local.unit(),
+                        stopped
+                                ? "stopped and removed from the cluster; %d voters remain".formatted(voters)
+                                : "removed from the cluster; one voter remains",
+                        Optional.empty(),
+                        true,
+                        stopped ? List.of(local.supervisor().stop(local.stopped(), timeouts(local))) : List.of())
+                .withEffects(List.of(new PlannedMemberRemoval(member.id())));
+        // The host's API server goes down with a static pod, so its guard must agree too.
+        return stopped && local.isPod()
+                ? act.withAddedEffects(
+                        List.of(new Disruption(local.supervisor().target(local), Disruption.Extent.LASTING)))
+                : act;
+    }
+
+    private static MemberTimeouts timeouts(DiscoveredMember member) {
+        return MemberTimeouts.of(member, Optional.empty());
     }
 
     @Override
@@ -271,7 +255,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                     .remove(PlannedMemberRemoval.of(act).member());
         } else if (act.disrupts()) {
             StepRunner.run(host, act.subject() + " was not stopped", act.steps());
-            remove(host, connections, PlannedMemberRemoval.of(act).member(), act.subject());
+            remove(host, connections, PlannedMemberRemoval.of(act).member());
         } else {
             for (Step step : act.steps()) {
                 ScriptResult result = StepRunner.run(host, step);
@@ -285,12 +269,16 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     /** Removes the stopped member, and starts it again if the removal fails. */
-    private static void remove(HostAccess host, MemberAccessByHost connections, long member, String unit)
+    private void remove(HostAccess host, MemberAccessByHost connections, long member)
             throws Failure, InterruptedException {
         try {
             new MembershipChange(host, connections).remove(member);
         } catch (Failure refused) {
-            StepRunner.run(host, unit + " was not restarted", List.of(systemctl("start", unit)));
+            DiscoveredMember local = discovery.on(host, connections.of(host).unit());
+            StepRunner.run(
+                    host,
+                    local.unit() + " was not restarted",
+                    List.of(local.supervisor().start(local, timeouts(local))));
             throw refused;
         }
     }
@@ -298,6 +286,13 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     @Override
     public Undo undo(State before, ModuleCall<RemovalArguments> call, Change.Some<State> change) {
         return new Undo.Impossible("a removed member can only rejoin as a new member");
+    }
+
+    @Override
+    public Optional<Message> message(State state, ModuleCall<RemovalArguments> call) {
+        return state.local
+                .filter(DiscoveredMember::isPod)
+                .map(pod -> new Message(new Value.Text(KubeadmJoin.afterRemoval(pod.node())), 0));
     }
 
     @Override

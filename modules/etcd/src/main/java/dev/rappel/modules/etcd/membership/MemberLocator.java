@@ -10,7 +10,6 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -94,9 +93,7 @@ record MemberLocator(
     /** Returns the former peer URLs of the named members that have already been removed, as far as they are known. */
     List<String> removedPeerUrls(MembersToRemove leaving) throws Failure, InterruptedException {
         List<String> removed = leaving.names().stream()
-                .filter(name -> cluster.listed().stream()
-                        .noneMatch(m -> m.name().equals(name)
-                                || MemberStatus.hex(m.id()).equals(name)))
+                .filter(name -> cluster.listed().stream().noneMatch(m -> MembersToRemove.isCalled(m, name)))
                 .toList();
         if (removed.isEmpty()) {
             return List.of();

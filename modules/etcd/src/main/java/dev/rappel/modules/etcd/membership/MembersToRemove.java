@@ -46,8 +46,7 @@ record MembersToRemove(
         for (String name : names) {
             Optional<Long> onHost = cluster.on(name).map(a -> a.status().id());
             List<ListedMember> matches = cluster.listed().stream()
-                    .filter(m -> m.name().equals(name)
-                            || MemberStatus.hex(m.id()).equals(name)
+                    .filter(m -> isCalled(m, name)
                             || name.equals(learnerHosts.get(m.id()))
                             || onHost.equals(Optional.of(m.id())))
                     .toList();
@@ -71,6 +70,11 @@ record MembersToRemove(
                     .help("use the name from the member list: -e etcd_remove=" + name(unresponsive.getFirst()));
         }
         return new MembersToRemove(names, found, cluster, learnerHosts, Set.of());
+    }
+
+    /** Whether this is the member's name or ID. */
+    static boolean isCalled(ListedMember member, String name) {
+        return member.name().equals(name) || MemberStatus.hex(member.id()).equals(name);
     }
 
     MembersToRemove withStoppedHosts(Set<String> hosts) {
@@ -131,9 +135,7 @@ record MembersToRemove(
         Stream<String> notServing = names.stream()
                 .filter(name -> listed.stream()
                         .filter(m -> !isUnavailable(m, cluster))
-                        .noneMatch(m -> m.name().equals(name)
-                                || MemberStatus.hex(m.id()).equals(name)
-                                || on(name).equals(Optional.of(m))));
+                        .noneMatch(m -> isCalled(m, name) || on(name).equals(Optional.of(m))));
         return "-e etcd_remove=%s, then run again %s"
                 .formatted(
                         Stream.concat(notServing, Stream.of(host)).collect(Collectors.joining(",")),

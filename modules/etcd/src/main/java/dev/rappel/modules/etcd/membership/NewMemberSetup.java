@@ -144,13 +144,7 @@ final class NewMemberSetup {
                 case LINK -> links.put(found.path(), found.text());
                 case SCRIPT, TRUSTED ->
                     addCopy(found.path(), found.path(), false); // discovery does not read their content
-                case MANIFEST ->
-                    throw Failure.of(
-                                    Failure.Kind.REFUSED,
-                                    "the member on "
-                                            + source.name()
-                                            + " is managed by kubeadm, so new members must be added with kubeadm")
-                            .help("run kubeadm join --control-plane on " + host.name());
+                case MANIFEST -> throw new IllegalArgumentException("a static pod is no template for a new member");
                 case UNIT, ENVIRONMENT, CONFIG ->
                     addText(found.path(), changed == null ? found.text() : changed, changed != null);
             }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
@@ -9,6 +10,7 @@ import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +57,17 @@ record PeerContact(boolean connected, double receivedBytes) {
         List<HostAccess> witnesses = cluster.voters(host.partitionHosts());
         List<ListedMember> voters =
                 suspects.stream().filter(member -> !member.learner()).toList();
-        return witnesses.isEmpty() || voters.isEmpty()
-                ? Optional.empty()
-                : findHeard(host, () -> read(witnesses, connections), voters, timeout);
+        if (witnesses.isEmpty() || voters.isEmpty()) {
+            return Optional.empty();
+        }
+        // A stray member accepts its former peers' connections, but does not vote.
+        Collection<ListedMember> strays =
+                ClusterQuery.strayMembers(host, connections).values();
+        return findHeard(
+                host,
+                () -> read(witnesses, connections),
+                voters.stream().filter(voter -> !strays.contains(voter)).toList(),
+                timeout);
     }
 
     /**

@@ -26,6 +26,12 @@ final class JoinPlannerTest {
         JoinPlanner.checkAddresses(at("http://localhost:2380", "http://10.0.0.1:2380"));
     }
 
+    @Test
+    void the_printed_move_command_is_quoted() {
+        assertThat(JoinPlanner.moveCommand("/data/member")).isEqualTo("mv -T /data/member /data/member.old");
+        assertThat(JoinPlanner.moveCommand("/o'clock $x")).isEqualTo("mv -T '/o'\\''clock $x' '/o'\\''clock $x.old'");
+    }
+
     private static List<ListedMember> at(String... urls) {
         return List.of(new ListedMember(1, "m1", List.of(urls), List.of(), false));
     }

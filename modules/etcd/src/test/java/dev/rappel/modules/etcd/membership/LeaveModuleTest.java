@@ -79,7 +79,7 @@ final class LeaveModuleTest {
     private Change<LeaveModule.State> change(int voters, boolean learner) {
         ListedMember member = new ListedMember(2, "m2", List.of(), List.of(), learner);
         return module.diff(
-                new LeaveModule.State(Optional.of(member), voters, "etcd.service", true, "/data", "", List.of()),
+                new LeaveModule.State(Optional.of(member), voters, Optional.of(TestMember.of()), List.of()),
                 ModuleCall.of(LostMemberSearchTest.arguments("m2")));
     }
 }

@@ -1,0 +1,54 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+
+/**
+ * Where a member stores its data on its host.
+ *
+ * @param data the data directory; empty if unknown
+ * @param wal the WAL directory; empty unless it is separate
+ */
+record DataDirectories(String data, String wal) {
+    DataDirectories {
+        data = data.replaceFirst("/+$", "");
+    }
+
+    static DataDirectories of(DiscoveredMember member) {
+        String data = member.isPod()
+                ? member.hostPath("data-dir").orElse("")
+                : member.installed()
+                        .map(MinorVersion::of)
+                        .map(member::config)
+                        .flatMap(member::dataDirectory)
+                        .map(DiscoveredMember.DataDirectory::path)
+                        .orElse("");
+        return new DataDirectories(
+                data,
+                member.hostPath("wal-dir").filter(wal -> wal.startsWith("/")).orElse(""));
+    }
+
+    /** Returns the directories that currently hold data. */
+    List<String> held(HostAccess host) throws Failure, InterruptedException {
+        return host.run(ScriptFactory.reading(ScriptFactory.text(DataDirectories.class, "holds.sh"), data, wal))
+                .lines();
+    }
+
+    /** Returns the step that moves the data to {@link #kept}, and prints that directory. */
+    Step moveAside() {
+        return ScriptFactory.step(ScriptFactory.text(DataDirectories.class, "aside.sh"), data, wal, keptPrefix());
+    }
+
+    String kept() {
+        return keptPrefix() + "DATE";
+    }
+
+    private String keptPrefix() {
+        return data.isEmpty() ? wal + "/removed-" : data + "/member.removed-";
+    }
+}
