@@ -60,6 +60,7 @@ record RunningMemberOptions(
                     exit 9
                 fi
                 echo "$others"
+                [ -z "$manifest" ] || exit 5 # the pod may just be starting or exiting
                 exit 6
             fi
         fi
