@@ -43,18 +43,22 @@ public record KubernetesSite(TestSite site, TestRoll roll) {
 
     /** Waits until a shell command succeeds on a host. */
     public void await(String host, String command) throws Exception {
-        Instant end = Instant.now().plus(Duration.ofMinutes(4));
+        Instant end = Instant.now().plus(Duration.ofMinutes(8));
         while (!site.host(host).exec(command).ok()) {
             assertThat(Instant.now()).as("%s on %s", command, host).isBefore(end);
-            Thread.sleep(Duration.ofMillis(500));
+            Thread.sleep(Duration.ofSeconds(1));
         }
     }
 
     /** Waits until the API servers of the first three hosts are ready. */
     public void awaitReady() throws Exception {
         for (String host : roll.hosts()) {
-            await(host, "kubectl get --raw /readyz --request-timeout=3s");
+            awaitReady(host);
         }
+    }
+
+    public void awaitReady(String host) throws Exception {
+        await(host, "kubectl get --raw /readyz --request-timeout=5s");
     }
 
     public void down() throws Exception {

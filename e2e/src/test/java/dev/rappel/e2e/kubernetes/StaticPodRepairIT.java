@@ -10,8 +10,6 @@ import dev.rappel.e2e.etcd.RecoveryIT;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -37,7 +35,6 @@ final class StaticPodRepairIT {
     private static final String ETCDCTL =
             "cd /etc/kubernetes/pki/etcd; /proc/$(pgrep -x etcd)/root/usr/local/bin/etcdctl"
                     + " --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key ";
-    private static final Duration TIMEOUT = Duration.ofMinutes(8);
     private static final int REFUSED = 4;
 
     private static KubernetesSite kubernetes;
@@ -83,7 +80,7 @@ final class StaticPodRepairIT {
         var resumed = roll.resume();
 
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
-        awaitApiServers(roll.hosts());
+        kubernetes.awaitReady();
         assertThat(exec(roll, "etcd1", "pgrep -x kube-apiserver")).isNotEqualTo(apiServer);
         for (String host : roll.hosts()) {
             // Resource version 0 is served from the API server's cache.
@@ -108,7 +105,7 @@ final class StaticPodRepairIT {
                     "etcd1",
                     "sed 's/\\(--initial-cluster=[^,]*\\),.*/\\1/' %s > /root/etcd.yaml".formatted(MANIFEST));
             exec(roll, "etcd1", "mv /root/etcd.yaml %s; %s".formatted(MANIFEST, LOSE_DATA));
-            await("etcd1", "[ $(" + ETCDCTL + "member list | wc -l) = 1 ]");
+            kubernetes.await("etcd1", "[ $(" + ETCDCTL + "member list | wc -l) = 1 ]");
 
             String remove =
                     remedy(run(roll, REFUSED, REPLACE), "-e (etcd_remove=\\w+)").group(1);
@@ -118,7 +115,7 @@ final class StaticPodRepairIT {
             run(roll, 0, REPLACE);
 
             assertThat(voters("etcd1")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
-            awaitApiServers(roll.hosts());
+            kubernetes.awaitReady();
             KubernetesClient.Report report = client.stop();
             report.assertStayedAvailable();
             assertThat(report.mostUnready()).as("besides that of etcd1").isZero();
@@ -159,10 +156,10 @@ final class StaticPodRepairIT {
         assertThat(failed.status()).isNotZero();
         assertThat(exec(roll, "etcd2", "pgrep -x etcd")).isNotEqualTo(process);
 
-        awaitApiServers(List.of("etcd2"));
+        kubernetes.awaitReady("etcd2");
         run(three, 0, roll.written("stop.yml", stop));
         exec(roll, "etcd2", "if pgrep -x etcd; then exit 1; fi; systemctl --no-block reboot");
-        await("etcd2", ETCDCTL + "endpoint health");
+        kubernetes.await("etcd2", ETCDCTL + "endpoint health");
 
         assertThat(exec(roll, "etcd2", "cat " + MANIFEST)).isEqualTo(manifest);
         assertThat(exec(roll, "etcd2", "ls -A /etc/kubernetes/manifests /etc/systemd/system"))
@@ -177,19 +174,5 @@ final class StaticPodRepairIT {
             }
         }
         return names;
-    }
-
-    private static void awaitApiServers(List<String> hosts) throws Exception {
-        for (String host : hosts) {
-            await(host, "kubectl --request-timeout=5s get --raw /readyz");
-        }
-    }
-
-    private static void await(String host, String script) throws Exception {
-        Instant end = Instant.now().plus(TIMEOUT);
-        while (!roll.host(host).exec(script).ok()) {
-            assertThat(Instant.now()).as("deadline for %s on %s", script, host).isBefore(end);
-            Thread.sleep(Duration.ofSeconds(2));
-        }
     }
 }

@@ -74,7 +74,7 @@ public final class PlanText {
             end.append(" Some outcomes are only known at run time.");
         }
         StringBuilder line = new StringBuilder(style.paint(TextStyle.BOLD, end.toString()));
-        if (plan.plays().stream().anyMatch(PlayPlan::allowsOutage)) {
+        if (plan.plays().stream().anyMatch(PlanText::risksOutage)) {
             line.append("  ").append(style.paint(TextStyle.ERROR, "OUTAGE ALLOWED."));
         }
         saved.ifPresent(file -> {
@@ -101,7 +101,7 @@ public final class PlanText {
         if (!play.policy().isBlank()) {
             lines.add("  " + style.line(play.policy()));
         }
-        if (play.allowsOutage()) {
+        if (risksOutage(play)) {
             lines.add("  "
                     + style.paint(TextStyle.ERROR, "! OUTAGE ALLOWED")
                     + style.text(": allow_outage turns the service guards off; clusters may lose their quorum"));
@@ -112,6 +112,15 @@ public final class PlanText {
         if (blocks.stream().allMatch(List::isEmpty)) {
             lines.add("  " + style.paint(TextStyle.FAINT, "nothing to do"));
         }
+    }
+
+    /** Whether a play allows an outage and has something to do. */
+    private static boolean risksOutage(PlayPlan play) {
+        return play.allowsOutage()
+                && play.tasks().stream()
+                        .flatMap(task -> task.hostPlans().stream())
+                        .flatMap(host -> host.iterations().stream())
+                        .anyMatch(PlannedOutcome::mayChange);
     }
 
     private void cluster(GuardedCluster cluster, List<String> lines) {
