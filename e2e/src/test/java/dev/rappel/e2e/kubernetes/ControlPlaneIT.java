@@ -166,7 +166,7 @@ final class ControlPlaneIT {
         Path playbook = option("snapshot-count: 9000");
         try (KubernetesClient client = site.client()) {
             var first = roll.begin(playbook);
-            site.await("etcd1", "systemctl is-active rappel-etcd-bridge");
+            site.await("etcd1", "grep snapshot-count=9000 " + MANIFESTS + "etcd.yaml");
             ProcessHandle.current()
                     .children()
                     .filter(child -> child.info().command().orElse("").endsWith("/java"))

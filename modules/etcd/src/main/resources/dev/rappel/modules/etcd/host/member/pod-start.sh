@@ -48,6 +48,7 @@ start_bridge() {
   for other in $(member_etcdctl member list | awk -F ', ' -v own="$(flag advertise-client-urls)" \
     '$6 != "true" { sub(/,.*/, "", $5); if ($5 != "" && index(own ",", $5 ",") == 0) print $5 }'); do
     etcdctl_at "$other" get health > /dev/null || continue
+    stop_bridge
     printf '%s\n' "$1" > /run/$bridge_unit.sh
     systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec="$2" -p KillSignal=SIGKILL \
       /bin/sh /run/$bridge_unit.sh "$loopback" "${other#*://}" "$pods" "$proxy"
@@ -81,8 +82,8 @@ find_manifest
 [ "${manifest##*/}" = "$1" ] || fail "$1 no longer exists"
 systemctl -q is-active kubelet || fail "kubelet is not running, so it would not start the member"
 locate_logs "$manifest"
+find_pod
 old_logs=$(pod_logs) old_pid=$pid
-stop_bridge
 trap stop_bridge EXIT
 if draft_of "$manifest"; then
   # The kubelet would stop the member before it noticed.
@@ -90,10 +91,11 @@ if draft_of "$manifest"; then
   keep_image
   copy_draft
   start_bridge "$3" "$2"
+  replacement "$new" > "$replaced"
   mv -f -T -- "$new" "$manifest" && rm -f -- "$draft" "$draft.of" || exit
 elif [ -n "$old_pid" ]; then
   start_bridge "$3" "$2"
-  kill "$old_pid"
+  kill "$old_pid" && replacement "$manifest" > "$replaced"
 fi
 if [ -n "$parked" ]; then
   mv -T -- "$manifest" "$folder/$1" || exit
@@ -110,7 +112,10 @@ while [ -z "$why" ]; do
     case $old_logs in *"$log"*) ;; *) [ ! -s "$log" ] || echo "$log" ;; esac
   done)
   find_pod
-  if [ -n "$pid" ] && [ "$pid" != "$old_pid" ] && serves; then exit 0; fi
+  if [ -n "$pid" ] && [ "$pid" != "$old_pid" ] && serves; then
+    rm -f -- "$replaced"
+    exit 0
+  fi
   # One failed start is tolerated: the bridge may have released the port too late.
   if [ -z "$pid" ] && [ "$(echo "$new_logs" | wc -l)" -gt 1 ]; then
     why="it exited right after its start"
@@ -118,6 +123,7 @@ while [ -z "$why" ]; do
     why="it did not serve in time; a member serves once a majority is running"
   fi
 done
+rm -f -- "$replaced"
 echo "why $why"
 if [ -n "$new_logs" ]; then
   print_log "$(echo "$new_logs" | head -n 1)"

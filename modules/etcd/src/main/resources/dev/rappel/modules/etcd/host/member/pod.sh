@@ -12,11 +12,16 @@ draft_of() {
 boot_unit=/etc/systemd/system/rappel-etcd-manifest.service
 boot_link=/etc/systemd/system/multi-user.target.wants/${boot_unit##*/}
 stopping=/run/rappel-etcd-stopping
+# Names the process that the kubelet is replacing, so that it does not count as running during the seconds that takes.
+replaced=/run/rappel-etcd-replaced
+# Prints what that file holds for the current process, if manifest $1 replaces it.
+replacement() { echo "$pid $(cut -d ' ' -f 22 "/proc/$pid/stat") $(sha256sum < "$1")"; } 2>/dev/null
 # Sets manifest, and says in systemd's words how it runs
 find_manifest() {
   locate_manifest
   [ -n "$manifest" ] || return 0
   find_pod
+  if [ -z "$parked" ] && [ -f $replaced ] && [ "$(cat $replaced)" = "$(replacement "$manifest")" ]; then pid=; fi
   kubelet=$(systemctl is-active kubelet 2>/dev/null)
   # It starts whatever has ended, and all that is there when it starts itself.
   case $pid/$kubelet in /active | /activating) runs=activating/start ;; /*) runs=inactive/dead ;; *) runs=active/running ;; esac
