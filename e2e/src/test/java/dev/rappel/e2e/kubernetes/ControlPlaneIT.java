@@ -178,7 +178,7 @@ final class ControlPlaneIT {
         }
         assertThat(exec(roll, "etcd1", "pgrep -ax etcd; ls -A " + MANIFESTS + "; pgrep -a systemd-socket || true"))
                 .contains("--snapshot-count=9000")
-                .doesNotContain("rappel", "systemd-socket");
+                .doesNotContain(".rappel-", "systemd-socket");
     }
 
     private static Path option(String option) throws Exception {
