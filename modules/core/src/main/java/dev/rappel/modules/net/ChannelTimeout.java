@@ -23,7 +23,7 @@ public final class ChannelTimeout {
             throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);
         Thread thread = Thread.ofVirtual().start(task);
-        try (channel) {
+        try {
             return task.get(Math.max(1, time.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             SocketTimeoutException late = new SocketTimeoutException("no response within " + time.toMillis() + " ms");
@@ -36,7 +36,16 @@ public final class ChannelTimeout {
             throw new IllegalStateException(e.getCause() == null ? e : e.getCause());
         } finally {
             // Closing the channel unblocks a read, but does not stop a computation.
+            close(channel);
             thread.interrupt();
+        }
+    }
+
+    private static void close(ByteChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException closedByPeer) {
+            // The result is known by now.
         }
     }
 }
