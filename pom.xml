@@ -15,6 +15,7 @@
     <module>engine</module>
     <module>testkit</module>
     <module>modules</module>
+    <module>ansible</module>
     <module>lab</module>
     <module>cli</module>
     <module>dist</module>
@@ -156,6 +157,11 @@
       <dependency>
         <groupId>dev.rappel</groupId>
         <artifactId>rappel-modules-etcd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
+        <artifactId>rappel-ansible</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -25,6 +25,7 @@ import picocli.CommandLine;
 final class ManualFactsTest {
     private static final List<String> SOURCES = List.of(
             "engine",
+            "ansible",
             "modules/core",
             "modules/etcd",
             "modules/kubernetes",
