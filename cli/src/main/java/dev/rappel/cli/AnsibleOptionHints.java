@@ -28,8 +28,6 @@ final class AnsibleOptionHints {
                     case "--list-hosts" -> "`rappel inventory --list-hosts` shows the hosts";
                     case "--start-at-task", "--step" ->
                         "run the whole playbook: hosts that are up to date are left unchanged";
-                    case "--vault-password-file", "--vault-id", "--ask-vault-pass" ->
-                        "keep the values in a private file, tag them `!secret`, and pass the file with `-e @FILE`";
                     default ->
                         argument.endsWith(".yml") || argument.endsWith(".yaml")
                                 ? "specify a command: `rappel plan " + argument + "`"

@@ -14,6 +14,7 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.DocumentKind;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticJson;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ public final class CheckCommand implements Callable<Integer> {
     private boolean json;
 
     @Override
-    public Integer call() {
+    public Integer call() throws Failure, InterruptedException {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
         if (!loaded.problems().hasErrors()) {
             // Only a warning: the run may happen on another machine that has the files.

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.session.InputOptions;
 import dev.rappel.cli.terminal.DiagnosticsView;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.inventory.AnsibleInventoryView;
@@ -15,13 +16,16 @@ import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -62,6 +66,9 @@ public final class InventoryCommand implements Callable<Integer> {
     @Option(names = "--vars", description = "With --graph, also show variables.")
     private boolean vars;
 
+    @Mixin
+    private InputOptions inputs = new InputOptions();
+
     @ArgGroup(multiplicity = "1")
     private View view = new View();
 
@@ -89,7 +96,7 @@ public final class InventoryCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws Failure {
+    public Integer call() throws Failure, InterruptedException {
         if (vars && view.graph == null) {
             throw new ParameterException(spec.commandLine(), "--vars requires --graph");
         }
@@ -98,10 +105,8 @@ public final class InventoryCommand implements Callable<Integer> {
                     spec.commandLine(), "--playbook-dir: no such directory `" + playbookDirectory + "`");
         }
         DiagnosticCollector problems = new DiagnosticCollector();
-        Inventory inventory = InventoryReader.read(sources, problems);
-        if (playbookDirectory != null) {
-            inventory = inventory.withPlaybookVars(playbookDirectory, problems);
-        }
+        Duration scriptTimeout = inputs.scriptTimeout();
+        Inventory inventory = inputs.vault().whileUnlocked(() -> read(scriptTimeout, problems));
         Optional<HostLimit> hostLimit = limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
         Collection<Host> hosts = hosts(inventory, hostLimit, problems);
         DiagnosticsView.print(problems, spec.commandLine().getErr());
@@ -110,6 +115,11 @@ public final class InventoryCommand implements Callable<Integer> {
         }
         show(inventory, hosts, spec.commandLine().getOut());
         return ExitCode.DONE.number();
+    }
+
+    private Inventory read(Duration scriptTimeout, DiagnosticCollector problems) {
+        Inventory inventory = InventoryReader.read(sources, Set.copyOf(sources), scriptTimeout, problems);
+        return playbookDirectory == null ? inventory : inventory.withPlaybookVars(playbookDirectory, problems);
     }
 
     /** Returns the selected hosts. Returns no hosts if the inventory is invalid, to avoid follow-on errors. */

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -52,6 +53,9 @@ public final class ResumeCommand implements Callable<Integer> {
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Mixin
+    private AccessOptions access = new AccessOptions();
+
+    @Mixin
     private RunOptions runOptions = new RunOptions();
 
     @Override
@@ -80,7 +84,8 @@ public final class ResumeCommand implements Callable<Integer> {
         }
         run.suggest(previous.run().next());
         SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
-        PlaybookOptions extraOptions = PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty()));
+        PlaybookOptions extraOptions =
+                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access));
         return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions),

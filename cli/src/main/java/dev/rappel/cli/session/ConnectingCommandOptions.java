@@ -34,8 +34,8 @@ public final class ConnectingCommandOptions {
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "Also show unchanged tasks and full diffs.")
-    private boolean verbose;
+            description = "Also show unchanged tasks and full diffs. -vv and -vvv mean the same.")
+    private boolean[] verbose = {};
 
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
@@ -52,7 +52,7 @@ public final class ConnectingCommandOptions {
     }
 
     public boolean verbose() {
-        return verbose;
+        return verbose.length > 0;
     }
 
     public boolean json() {

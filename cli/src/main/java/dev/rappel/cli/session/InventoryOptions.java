@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select hosts and set variables, shared by all commands that use an inventory. */
@@ -26,6 +27,9 @@ public final class InventoryOptions {
             description = "Limit to hosts matching the pattern; @FILE reads one pattern per line.")
     private @Nullable String limit;
 
+    @Mixin
+    private AccessOptions access = new AccessOptions();
+
     public InventoryOptions() {}
 
     /** Recreates the options of an earlier command. */
@@ -33,6 +37,17 @@ public final class InventoryOptions {
         this.inventories = List.copyOf(inventories);
         this.extra = List.copyOf(extra);
         this.limit = limit.orElse(null);
+    }
+
+    /** Recreates the options of an earlier command, with the given login and vault options. */
+    public InventoryOptions(
+            List<String> inventories, List<String> extra, Optional<String> limit, AccessOptions access) {
+        this(inventories, extra, limit);
+        this.access = access;
+    }
+
+    AccessOptions access() {
+        return access;
     }
 
     List<String> inventories() {

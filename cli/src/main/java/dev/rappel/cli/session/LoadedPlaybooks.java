@@ -20,8 +20,10 @@ import dev.rappel.engine.playbook.read.PlaybookReader;
 import dev.rappel.engine.template.TemplateErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -54,11 +56,8 @@ public record LoadedPlaybooks(
      * Reads playbooks and their dependencies. Inventories among the files are treated like {@code
      * -i}.
      */
-    public static LoadedPlaybooks of(List<Path> files, PlaybookOptions options) {
-        DiagnosticCollector problems = new DiagnosticCollector();
-        SequencedMap<Path, DocumentKind> kinds = new LinkedHashMap<>();
-        files.forEach(f -> kinds.put(f, DocumentKind.of(f)));
-        return of(kinds, options, problems, Optional.empty());
+    public static LoadedPlaybooks of(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
+        return of(files, options, Optional.empty());
     }
 
     /**
@@ -66,26 +65,34 @@ public record LoadedPlaybooks(
      *
      * @param path the nominal path of the playbook
      */
-    public static LoadedPlaybooks of(SourceText playbook, Path path, PlaybookOptions options) {
-        return of(
-                new LinkedHashMap<>(),
-                options,
-                new DiagnosticCollector(),
-                Optional.of(reader -> reader.read(playbook, path)));
+    public static LoadedPlaybooks of(SourceText playbook, Path path, PlaybookOptions options)
+            throws Failure, InterruptedException {
+        return of(List.of(), options, Optional.of(reader -> reader.read(playbook, path)));
     }
 
     private static LoadedPlaybooks of(
-            SequencedMap<Path, DocumentKind> kinds,
+            List<Path> files, PlaybookOptions options, Optional<Function<PlaybookReader, Playbook>> inMemory)
+            throws Failure, InterruptedException {
+        InputOptions inputs = options.hosts().access().inputs();
+        Duration scriptTimeout = inputs.scriptTimeout();
+        return inputs.vault().whileUnlocked(() -> read(files, options, scriptTimeout, inMemory));
+    }
+
+    private static LoadedPlaybooks read(
+            List<Path> files,
             PlaybookOptions options,
-            DiagnosticCollector problems,
+            Duration scriptTimeout,
             Optional<Function<PlaybookReader, Playbook>> inMemory) {
+        DiagnosticCollector problems = new DiagnosticCollector();
+        SequencedMap<Path, DocumentKind> kinds = new LinkedHashMap<>();
+        files.forEach(f -> kinds.put(f, DocumentKind.of(f)));
         List<String> sources = new ArrayList<>(options.hosts().inventories());
         kinds.forEach((file, kind) -> {
             if (kind == DocumentKind.INVENTORY) {
                 sources.add(file.toString());
             }
         });
-        Optional<Inventory> inventory = inventory(sources, problems);
+        Optional<Inventory> inventory = inventory(sources, options.hosts(), scriptTimeout, problems);
         PlaybookContext request = new PlaybookContext(
                 Modules.installed(),
                 inventory,
@@ -140,11 +147,14 @@ public record LoadedPlaybooks(
         return VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), extra);
     }
 
-    private static Optional<Inventory> inventory(List<String> sources, DiagnosticCollector problems) {
+    private static Optional<Inventory> inventory(
+            List<String> sources, InventoryOptions options, Duration scriptTimeout, DiagnosticCollector problems) {
         if (sources.isEmpty()) {
             return Optional.empty();
         }
-        Inventory read = InventoryReader.read(sources, problems);
+        // Only -i runs scripts: a script passed in place of a playbook is a mistake.
+        Inventory read = InventoryReader.read(sources, Set.copyOf(options.inventories()), scriptTimeout, problems)
+                .withDefaults(options.access().variables());
         // An empty, invalid inventory would only cause follow-on errors about patterns that match
         // nothing.
         return read.hosts().isEmpty() && problems.hasErrors() ? Optional.empty() : Optional.of(read);

@@ -34,9 +34,11 @@ public final class PlaybookOptions {
         return options;
     }
 
-    /** Returns the options that a plan was created with. */
-    static PlaybookOptions of(PlanRequest request) {
-        PlaybookOptions options = of(new InventoryOptions(request.inventories(), request.extra(), request.limit()));
+    /** Returns the options that a plan was created with; those in {@code access} take precedence. */
+    static PlaybookOptions of(PlanRequest request, AccessOptions access) {
+        access.inherit(request.access());
+        PlaybookOptions options =
+                of(new InventoryOptions(request.inventories(), request.extra(), request.limit(), access));
         options.tags = List.copyOf(request.tags());
         options.skipTags = List.copyOf(request.skipTags());
         return options;
@@ -51,7 +53,7 @@ public final class PlaybookOptions {
     }
 
     /**
-     * Whether no option other than {@code -e} is set. The other options cannot be changed when running a saved plan.
+     * Whether no option selects hosts or tasks. The selection cannot be changed when running a saved plan.
      */
     boolean onlyExtra() {
         return hosts.inventories().isEmpty() && hosts.limit().isEmpty() && tags.isEmpty() && skipTags.isEmpty();
@@ -65,7 +67,8 @@ public final class PlaybookOptions {
                 hosts.extra().stream().map(PlaybookOptions::withAbsolutePath).toList(),
                 tags,
                 skipTags,
-                become);
+                become,
+                hosts.access().settings());
     }
 
     /**

@@ -61,14 +61,17 @@ public record SavedPlan(Path file, Plan plan) {
         }
         extra.addAll(given.hosts().extra());
         PlanRequest request = plan.request();
-        return PlaybookOptions.of(new PlanRequest(
-                request.playbooks().stream().map(this::resolvePath).toList(),
-                request.inventories().stream().map(this::resolvePath).toList(),
-                request.limit().map(this::behindAt),
-                extra,
-                request.tags(),
-                request.skipTags(),
-                request.become()));
+        return PlaybookOptions.of(
+                new PlanRequest(
+                        request.playbooks().stream().map(this::resolvePath).toList(),
+                        request.inventories().stream().map(this::resolvePath).toList(),
+                        request.limit().map(this::behindAt),
+                        extra,
+                        request.tags(),
+                        request.skipTags(),
+                        request.become(),
+                        request.access()),
+                given.hosts().access());
     }
 
     /**

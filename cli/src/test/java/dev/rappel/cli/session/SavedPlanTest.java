@@ -59,7 +59,7 @@ final class SavedPlanTest {
     @Test
     void a_plan_from_process_substitution_is_rejected() {
         SavedPlan plan = saved(request(List.of("p.yml"), List.of("@/dev/fd/63")), List.of());
-        PlaybookOptions nothing = PlaybookOptions.of(request(List.of(), List.of()));
+        PlaybookOptions nothing = new PlaybookOptions();
         assertThatThrownBy(() -> plan.options(nothing)).hasMessageContaining("@/dev/fd/63 existed only while");
     }
 }

@@ -96,7 +96,8 @@ public final class NextCommands {
                 extra,
                 withTags ? request.tags() : List.of(),
                 withTags ? request.skipTags() : List.of(),
-                request.become());
+                request.become(),
+                request.access());
         return Stream.concat(Stream.of(verb), next.arguments().stream()).toList();
     }
 

@@ -2,6 +2,7 @@ package dev.rappel.engine.inventory;
 
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.value.Vault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ final class GroupAndHostVarsReader {
     }
 
     /**
-     * Reads a variable file. An encrypted file causes only a warning, because many inventories contain one and few
+     * Reads a variable file. Without a vault password, an encrypted file causes only a warning, because many inventories contain one and few
      * playbooks need its variables.
      */
     private static List<InventoryVariable> variables(Path file, DiagnosticCollector problems) {
@@ -100,6 +101,7 @@ final class GroupAndHostVarsReader {
         List<InventoryVariable> variables = VariableFile.read(file, found);
         found.sorted().stream()
                 .map(d -> d.code() == InventoryErrorCode.ENCRYPTED
+                                && !Vault.current().hasPasswords()
                         ? d.asWarning().note("a playbook that uses variables from this file will be rejected")
                         : d)
                 .forEach(problems::add);

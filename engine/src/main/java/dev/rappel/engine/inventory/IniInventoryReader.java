@@ -290,7 +290,8 @@ final class IniInventoryReader {
         });
         VariableNameCheck.check(name, nameSpan, problems);
         SecretConnectionVariables.hide(name, valueSpan);
-        return new InventoryVariable(name, SecretConnectionVariables.guard(name, read), nameSpan);
+        return new InventoryVariable(
+                name, SecretConnectionVariables.guard(name, VaultDetector.guard(nameSpan, read)), nameSpan);
     }
 
     private static Diagnostic brokenLiteral(String value, SourceSpan place) {

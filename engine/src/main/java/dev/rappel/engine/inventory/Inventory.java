@@ -39,6 +39,7 @@ public final class Inventory {
     }
 
     private final Members members;
+    private final List<VariableLayers.Layer> defaults;
     private final Map<String, VariableLayers.Layer> groupVars;
     private final Map<String, VariableLayers.Layer> hostVars;
     private final List<GroupAndHostVarsReader.Found> inventoryVars;
@@ -52,11 +53,13 @@ public final class Inventory {
 
     Inventory(
             Members members,
+            List<VariableLayers.Layer> defaults,
             Map<String, VariableLayers.Layer> groupVars,
             Map<String, VariableLayers.Layer> hostVars,
             List<GroupAndHostVarsReader.Found> inventoryVars,
             List<GroupAndHostVarsReader.Found> playbookVars) {
         this.members = members;
+        this.defaults = List.copyOf(defaults);
         this.groupVars = groupVars;
         this.hostVars = hostVars;
         this.inventoryVars = List.copyOf(inventoryVars);
@@ -75,7 +78,7 @@ public final class Inventory {
                 .forEach(h -> put(hostVars, new VariableOrigin(VariableOrigin.Kind.HOST, h.name), h.variables));
         List<GroupAndHostVarsReader.Found> files = new ArrayList<>();
         varsReaders.forEach(directory -> files.add(directory.read(members, files, draft.problems)));
-        return new Inventory(members, groupVars, hostVars, files, List.of());
+        return new Inventory(members, List.of(), groupVars, hostVars, files, List.of());
     }
 
     private static void put(
@@ -94,7 +97,21 @@ public final class Inventory {
     public Inventory withPlaybookVars(Path directory, DiagnosticCollector problems) {
         GroupAndHostVarsReader.Found files =
                 new GroupAndHostVarsReader(directory).read(members, inventoryVars, problems);
-        return new Inventory(members, groupVars, hostVars, inventoryVars, List.of(files));
+        return new Inventory(members, defaults, groupVars, hostVars, inventoryVars, List.of(files));
+    }
+
+    /** Returns this inventory with variables for all hosts that any other definition overrides. */
+    public Inventory withDefaults(List<InventoryVariable> variables) {
+        VariableOrigin origin = new VariableOrigin(VariableOrigin.Kind.COMMAND_LINE, "");
+        return variables.isEmpty()
+                ? this
+                : new Inventory(
+                        members,
+                        List.of(VariableLayers.Layer.of(origin, variables)),
+                        groupVars,
+                        hostVars,
+                        inventoryVars,
+                        playbookVars);
     }
 
     /** Returns all hosts in declaration order. */
@@ -143,7 +160,7 @@ public final class Inventory {
 
     /** The variables of a host. */
     public VariableLayers vars(Host host) {
-        List<VariableLayers.Layer> layers = new ArrayList<>();
+        List<VariableLayers.Layer> layers = new ArrayList<>(defaults);
         add(layers, groupVars, HostGroup.ALL);
         host.groups().forEach(group -> add(layers, groupVars, group));
         inventoryVars.forEach(files -> files.addGroup(layers, HostGroup.ALL));

@@ -3,16 +3,15 @@ package dev.rappel.engine.inventory;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,7 +54,10 @@ public final class InventoryReader {
     private final InventoryDraft draft;
     private final List<GroupAndHostVarsReader> varsReaders = new ArrayList<>();
 
-    private InventoryReader(DiagnosticCollector problems) {
+    private final Duration scriptTimeout;
+
+    private InventoryReader(Duration scriptTimeout, DiagnosticCollector problems) {
+        this.scriptTimeout = scriptTimeout;
         this.problems = problems;
         this.draft = new InventoryDraft(problems);
     }
@@ -67,18 +69,28 @@ public final class InventoryReader {
      * @param sources the arguments of {@code -i}: paths, or host lists with at least one comma
      */
     public static Inventory read(List<String> sources, DiagnosticCollector problems) {
-        return new InventoryReader(problems).all(sources);
+        return read(sources, Set.of(), Duration.ZERO, problems);
+    }
+
+    /**
+     * Merges all sources into one inventory, running inventory scripts.
+     *
+     * @param runnable the sources whose scripts may be run; a script in any other source is an error
+     */
+    public static Inventory read(
+            List<String> sources, Set<String> runnable, Duration scriptTimeout, DiagnosticCollector problems) {
+        return new InventoryReader(scriptTimeout, problems).all(sources, runnable);
     }
 
     /** Reads an in-memory inventory, whose name determines its format. */
     public static Inventory read(SourceText source, DiagnosticCollector problems) {
-        InventoryReader reader = new InventoryReader(problems);
+        InventoryReader reader = new InventoryReader(Duration.ZERO, problems);
         reader.text(source, DirectoryListing.extension(source.name()), true);
         reader.draft.undefined.resolve(reader.draft);
         return Inventory.of(reader.draft, List.of());
     }
 
-    private Inventory all(List<String> sources) {
+    private Inventory all(List<String> sources, Set<String> runnable) {
         int first = problems.size();
         List<String> emptySources = new ArrayList<>();
         for (String source : sources) {
@@ -93,11 +105,11 @@ public final class InventoryReader {
                 inline(new SourceText("-i", source));
             } else if (Files.isDirectory(path)) {
                 varsReaders.add(new GroupAndHostVarsReader(path));
-                readDirectory(path, 0);
+                readDirectory(path, 0, runnable.contains(source));
             } else {
                 Path parent = path.getParent();
                 varsReaders.add(new GroupAndHostVarsReader(parent == null ? Path.of("") : parent));
-                file(path, true);
+                file(path, true, runnable.contains(source));
             }
             if (draft.entryCount() == before && problems.size() == problemsBefore) {
                 emptySources.add(source);
@@ -188,7 +200,7 @@ public final class InventoryReader {
         }
     }
 
-    private void readDirectory(Path directory, int depth) {
+    private void readDirectory(Path directory, int depth, boolean runScripts) {
         if (depth > MAX_DEPTH) {
             problems.add(Diagnostic.error(
                     InventoryErrorCode.TOO_LARGE, "`" + DirectoryListing.shown(directory) + "` is nested too deeply"));
@@ -202,9 +214,9 @@ public final class InventoryReader {
             }
             Path path = directory.resolve(name);
             if (Files.isDirectory(path)) {
-                readDirectory(path, depth + 1);
+                readDirectory(path, depth + 1, runScripts);
             } else {
-                file(path, false);
+                file(path, false, runScripts);
             }
         }
     }
@@ -212,7 +224,7 @@ public final class InventoryReader {
     /**
      * @param named whether the user passed the file itself rather than its directory
      */
-    private void file(Path path, boolean named) {
+    private void file(Path path, boolean named, boolean runScripts) {
         String extension = DirectoryListing.extension(String.valueOf(path.getFileName()));
         if (extension.equals(".toml")) {
             problems.add(Diagnostic.error(
@@ -225,9 +237,12 @@ public final class InventoryReader {
             notFound(path);
             return;
         }
-        if (isElfBinary(path)) {
-            String name = DirectoryListing.shown(path);
-            problems.add(notRun(Diagnostic.error(InventoryErrorCode.KIND_REFUSED, isProgram(name)), name));
+        if (LocalProgram.isProgram(path)) {
+            if (runScripts && Files.isExecutable(path)) {
+                runScript(path);
+            } else {
+                problems.add(notRun(DirectoryListing.shown(path)));
+            }
             return;
         }
         InventoryYamlParser.source(path, problems).ifPresent(source -> text(source, extension, named));
@@ -254,37 +269,26 @@ public final class InventoryReader {
                 + " --list --export --yaml > hosts.yml`";
     }
 
-    /** Whether the file starts with the ELF magic number; see elf(5). */
-    private static boolean isElfBinary(Path path) {
-        if (!Files.isRegularFile(path)) {
-            return false;
-        }
-        try (InputStream in = Files.newInputStream(path)) {
-            return Arrays.equals(in.readNBytes(4), new byte[] {0x7f, 'E', 'L', 'F'});
-        } catch (IOException e) {
-            // The error is reported when the file is read.
-            return false;
+    private void runScript(Path script) {
+        try {
+            YamlInventoryReader.read(new InventoryScript(script, scriptTimeout).list(), draft, true);
+        } catch (Failure failure) {
+            problems.add(Diagnostic.error(InventoryErrorCode.KIND_REFUSED, failure.what())
+                    .help(failure.help()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            problems.add(Diagnostic.error(InventoryErrorCode.KIND_REFUSED, "`" + script + "` was interrupted"));
         }
     }
 
-    private static String isProgram(String name) {
-        return "`" + name + "` is an executable";
-    }
-
-    private static Diagnostic notRun(Diagnostic diagnostic, String name) {
-        return diagnostic
-                .note("dynamic inventory scripts are not executed")
-                .help("run the script manually and pass its output: `"
-                        + (name.contains("/") ? "" : "./")
-                        + name
-                        + " --list > hosts.json`, then `-i hosts.json`");
+    private static Diagnostic notRun(String name) {
+        return Diagnostic.error(InventoryErrorCode.KIND_REFUSED, "`" + name + "` is a program, and was not run")
+                .help("to use it as an inventory script, make it executable (`chmod +x`) and pass it with `-i`");
     }
 
     private void text(SourceText source, String extension, boolean named) {
         if (source.text().startsWith("#!")) {
-            problems.add(notRun(
-                    Diagnostic.error(InventoryErrorCode.KIND_REFUSED, isProgram(source.name()), source.span(0, 2)),
-                    source.name()));
+            problems.add(notRun(source.name()).at(source.span(0, 2)));
         } else if (!named && isUnrelatedFile(source, extension)) {
             problems.add(Diagnostic.warning(
                             InventoryErrorCode.KIND_REFUSED,

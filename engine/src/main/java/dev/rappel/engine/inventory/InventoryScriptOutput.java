@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.Vault;
 import dev.rappel.engine.value.YamlNode;
 import java.util.List;
 import java.util.Optional;
@@ -149,7 +150,9 @@ final class InventoryScriptOutput {
                         && TAG_KEYS.contains(entries.getFirst().key().text())
                         && entries.getFirst().value() instanceof YamlNode.Scalar text) {
                     boolean secret = entries.getFirst().key().text().equals(VAULT);
-                    yield new YamlNode.Scalar(text.text(), text.style(), secret, true, span);
+                    String value =
+                            secret ? Vault.current().decryptValue(text.text()).orElse(text.text()) : text.text();
+                    yield new YamlNode.Scalar(value, text.style(), secret, true, span);
                 }
                 yield new YamlNode.Mapping(
                         entries.stream().map(InventoryScriptOutput::unmarked).toList(), span);

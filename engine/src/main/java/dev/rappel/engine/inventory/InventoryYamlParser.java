@@ -18,11 +18,11 @@ import java.util.Optional;
 final class InventoryYamlParser {
     private InventoryYamlParser() {}
 
-    /** Reads a file, or returns empty if it is unreadable or encrypted. */
+    /** Reads a file, or returns empty if it is unreadable or cannot be decrypted. */
     static Optional<SourceText> source(Path file, DiagnosticCollector problems) {
         return new SourceTextReader()
                 .read(file, DirectoryListing.shown(file), problems)
-                .filter(s -> VaultDetector.isClear(s, problems));
+                .flatMap(s -> VaultDetector.plaintext(s, problems));
     }
 
     /**

@@ -80,7 +80,8 @@ public final class VariableFile {
             SecretConnectionVariables.hide(name, entry.value().span());
             variables.add(new InventoryVariable(
                     name,
-                    SecretConnectionVariables.guard(name, InventoryYamlParser.value(entry.value())),
+                    SecretConnectionVariables.guard(
+                            name, VaultDetector.guard(entry.key().span(), InventoryYamlParser.value(entry.value()))),
                     entry.key().span()));
         }
         return variables;

@@ -8,6 +8,8 @@ package dev.rappel.engine.inventory;
 public record VariableOrigin(Kind kind, String of) {
     /** The kinds of origin, in Ansible's ascending order of precedence. */
     public enum Kind {
+        /** Connection options such as {@code --user}, which every variable overrides. */
+        COMMAND_LINE("command line"),
         /** A play's defaults, used when nothing else defines the variable. */
         DEFAULTS("defaults of the play"),
         /** {@code [web:vars]} or {@code vars:} in an inventory. */

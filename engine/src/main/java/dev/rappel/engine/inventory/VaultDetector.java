@@ -2,9 +2,13 @@ package dev.rappel.engine.inventory;
 
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.SourceTextReader;
+import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.Vault;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,19 +25,50 @@ public final class VaultDetector {
 
     private VaultDetector() {}
 
-    /** Returns true if the source is not encrypted; otherwise reports an error. */
+    /** Returns true if a playbook or task file is not encrypted; otherwise reports an error. */
     public static boolean isClear(SourceText source, DiagnosticCollector problems) {
         if (!source.text().startsWith(HEADER)) {
             return true;
         }
-        problems.add(Diagnostic.error(
-                        InventoryErrorCode.ENCRYPTED,
-                        "`" + source.name() + "` is encrypted with ansible-vault",
-                        source.span(0, HEADER.length() - 1))
-                .note("encrypted files are not supported")
-                .help("decrypt it (`ansible-vault decrypt`) into a file that only you can read,"
-                        + " and mark its secrets with `!secret`"));
+        problems.add(encrypted(source)
+                .note("only inventories and variable files are decrypted, not playbooks or task files")
+                .help("decrypt it (`ansible-vault decrypt`), and move its secrets to an encrypted variable file"));
         return false;
+    }
+
+    /** Returns the source, decrypted if necessary. Reports an error if it cannot be decrypted. */
+    public static Optional<SourceText> plaintext(SourceText source, DiagnosticCollector problems) {
+        if (!source.text().startsWith(HEADER)) {
+            return Optional.of(source);
+        }
+        try {
+            // The decoder's own diagnostics would quote the plaintext.
+            Optional<SourceText> decoded = new SourceTextReader()
+                    .decode(Vault.current().decrypt(source.text()), source.name(), new DiagnosticCollector());
+            if (decoded.isEmpty()) {
+                problems.add(encrypted(source)
+                        .note("its plaintext is not UTF-8 text, or contains control characters")
+                        .help("fix it with `ansible-vault edit`"));
+            }
+            return decoded.map(text -> SourceText.decrypted(text.name(), text.text()));
+        } catch (Failure failure) {
+            problems.add(encrypted(source).note(failure.what()).help(failure.help()));
+            return Optional.empty();
+        }
+    }
+
+    private static Diagnostic encrypted(SourceText source) {
+        return Diagnostic.error(
+                InventoryErrorCode.ENCRYPTED,
+                "`" + source.name() + "` is encrypted with ansible-vault",
+                source.span(0, HEADER.length() - 1));
+    }
+
+    /** Makes every scalar in a variable's value a secret if the variable is defined in an encrypted file. */
+    static Value guard(SourceSpan definition, Value value) {
+        return definition.source().isDecrypted()
+                ? UntypedDecoder.map(value, leaf -> leaf instanceof Value.Nothing ? leaf : new Value.Secret(leaf))
+                : value;
     }
 
     /**
@@ -52,7 +87,7 @@ public final class VaultDetector {
                 : Optional.empty();
     }
 
-    private static boolean isEncrypted(Path file) {
+    public static boolean isEncrypted(Path file) {
         if (!Files.isRegularFile(file)) {
             return false;
         }

@@ -76,6 +76,13 @@ public final class PlanJson {
         list(node, "extra", request.extra());
         list(node, "tags", request.tags());
         list(node, "skip_tags", request.skipTags());
+        AccessSettings access = request.access();
+        access.user().ifPresent(user -> node.set("user", texts.text(user)));
+        access.privateKey().ifPresent(file -> node.set("private_key", texts.text(file)));
+        if (!access.vaultIds().isEmpty()) {
+            list(node, "vault_ids", access.vaultIds());
+        }
+        access.scriptTimeout().ifPresent(timeout -> node.put("script_timeout", timeout));
         return node.put("become", request.become());
     }
 
@@ -209,11 +216,20 @@ public final class PlanJson {
         return new PlanRequest(
                 strings(node.path("playbooks")),
                 strings(node.path("inventories")),
-                node.has("limit") ? Optional.of(text(node, "limit")) : Optional.empty(),
+                optionalText(node, "limit"),
                 strings(node.path("extra")),
                 strings(node.path("tags")),
                 strings(node.path("skip_tags")),
-                node.path("become").asBoolean());
+                node.path("become").asBoolean(),
+                new AccessSettings(
+                        optionalText(node, "user"),
+                        optionalText(node, "private_key"),
+                        strings(node.path("vault_ids")),
+                        optionalText(node, "script_timeout")));
+    }
+
+    private static Optional<String> optionalText(JsonNode node, String name) {
+        return node.has(name) ? Optional.of(text(node, name)) : Optional.empty();
     }
 
     private static PlayPlan readPlay(JsonNode node) {

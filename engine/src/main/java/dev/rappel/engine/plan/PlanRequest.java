@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * @param tags {@code --tags}
  * @param skipTags {@code --skip-tags}
  * @param become {@code --become}: tasks run as root unless they specify otherwise
+ * @param access the login and vault options
  */
 public record PlanRequest(
         List<String> playbooks,
@@ -23,13 +24,26 @@ public record PlanRequest(
         List<String> extra,
         List<String> tags,
         List<String> skipTags,
-        boolean become) {
+        boolean become,
+        AccessSettings access) {
     public PlanRequest {
         playbooks = List.copyOf(playbooks);
         inventories = List.copyOf(inventories);
         extra = List.copyOf(extra);
         tags = List.copyOf(tags);
         skipTags = List.copyOf(skipTags);
+    }
+
+    /** Creates a request without login or vault options. */
+    public PlanRequest(
+            List<String> playbooks,
+            List<String> inventories,
+            Optional<String> limit,
+            List<String> extra,
+            List<String> tags,
+            List<String> skipTags,
+            boolean become) {
+        this(playbooks, inventories, limit, extra, tags, skipTags, become, AccessSettings.NONE);
     }
 
     /** Summarizes the playbooks and inventories in one line. */
@@ -57,6 +71,7 @@ public record PlanRequest(
         if (become) {
             arguments.add("-b");
         }
+        arguments.addAll(access.arguments());
         return arguments;
     }
 

@@ -13,7 +13,20 @@ public final class DiagnosticCollector {
     private final List<Diagnostic> found = new ArrayList<>();
 
     public void add(Diagnostic diagnostic) {
-        found.add(diagnostic);
+        found.add(diagnostic
+                .span()
+                .filter(span -> span.source().isDecrypted())
+                .map(span -> redact(diagnostic, span))
+                .orElse(diagnostic));
+    }
+
+    /** Keeps only the code and the position, because any message may quote the plaintext of an encrypted file. */
+    private static Diagnostic redact(Diagnostic diagnostic, SourceSpan span) {
+        Diagnostic redacted = Diagnostic.error(diagnostic.code(), "problem in an encrypted file", span)
+                .note("the details are hidden because they could reveal a secret")
+                .help("see `rappel explain " + diagnostic.code().id()
+                        + "`, and open the file with `ansible-vault edit`");
+        return diagnostic.severity() == Diagnostic.Severity.ERROR ? redacted : redacted.asWarning();
     }
 
     public void addAll(DiagnosticCollector others) {

@@ -19,10 +19,28 @@ public final class SourceText {
     /** Maps the start offset of each secret to its end offset. Diagnostics mask these ranges. */
     private final NavigableMap<Integer, Integer> hidden = new ConcurrentSkipListMap<>();
 
+    private final boolean decrypted;
+
     public SourceText(String name, String text) {
+        this(name, text, false);
+    }
+
+    private SourceText(String name, String text, boolean decrypted) {
+        this.decrypted = decrypted;
         this.name = name;
         this.text = text;
         this.lineStarts = lineStarts(text);
+    }
+
+    /** Returns the plaintext of an encrypted file, which diagnostics never quote. */
+    public static SourceText decrypted(String name, String text) {
+        SourceText source = new SourceText(name, text, true);
+        source.hide(0, text.length());
+        return source;
+    }
+
+    public boolean isDecrypted() {
+        return decrypted;
     }
 
     private static int[] lineStarts(String text) {

@@ -24,6 +24,10 @@ final class SupportedYamlTags {
         return tag != null && (tag.equals("!") || tag.equals(CORE + "str"));
     }
 
+    static boolean isVault(@Nullable String tag) {
+        return "!vault".equals(tag) || "!vault-encrypted".equals(tag);
+    }
+
     static Marks read(
             SourceText source,
             int start,
@@ -43,6 +47,7 @@ final class SupportedYamlTags {
             case "!secret" -> new Marks(true, outer.verbatim);
             case "!unsafe" -> new Marks(outer.secret, true);
             case "!vault", "!vault-encrypted" -> {
+                // Reached only by a value that could not be decrypted.
                 problems.add(vault(span));
                 yield new Marks(true, true);
             }
@@ -57,9 +62,8 @@ final class SupportedYamlTags {
 
     private static Diagnostic vault(SourceSpan span) {
         return Diagnostic.error(YamlErrorCode.VAULT, "this value is encrypted with ansible-vault", span)
-                .label("needs a vault password, which is not supported")
-                .help("print the value with `ansible -m debug -a var=NAME HOST` or `ansible-vault"
-                        + " decrypt`, store it in a private file, and tag it `!secret`");
+                .label(Vault.current().valueFailureReason())
+                .help(Vault.PASSWORD_HELP);
     }
 
     private static Diagnostic refused(String tag, SourceSpan span) {

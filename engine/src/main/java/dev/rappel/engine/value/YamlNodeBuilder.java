@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.Event;
@@ -164,7 +165,12 @@ final class YamlNodeBuilder {
 
     private YamlNode.Scalar scalar(ScalarEvent event, SupportedYamlTags.Marks outer) {
         int start = contentStart(event, event.getTag() != null);
-        SupportedYamlTags.Marks marks = tag(event, event.getTag(), outer, true);
+        Optional<String> decrypted = SupportedYamlTags.isVault(event.getTag())
+                ? Vault.current().decryptValue(event.getValue())
+                : Optional.empty();
+        SupportedYamlTags.Marks marks = decrypted.isPresent()
+                ? new SupportedYamlTags.Marks(true, true)
+                : tag(event, event.getTag(), outer, true);
         YamlNode.Style style = switch (event.getScalarStyle()) {
             case SINGLE_QUOTED -> YamlNode.Style.SINGLE_QUOTED;
             case DOUBLE_QUOTED, JSON_SCALAR_STYLE -> YamlNode.Style.DOUBLE_QUOTED;
@@ -194,7 +200,7 @@ final class YamlNodeBuilder {
         if (style == YamlNode.Style.PLAIN) {
             NonBreakingSpaceCheck.afterColon(span).ifPresent(problems::add);
         }
-        return new YamlNode.Scalar(event.getValue(), style, marks.secret(), marks.verbatim(), span);
+        return new YamlNode.Scalar(decrypted.orElse(event.getValue()), style, marks.secret(), marks.verbatim(), span);
     }
 
     private SupportedYamlTags.Marks tag(

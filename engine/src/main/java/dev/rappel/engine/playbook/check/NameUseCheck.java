@@ -20,6 +20,7 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.Vault;
 import dev.rappel.engine.value.YamlErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -179,8 +180,8 @@ public final class NameUseCheck {
                         YamlErrorCode.VAULT, "`" + variable.name() + "` is encrypted with ansible-vault", use.place())
                 .label("used here")
                 .related(variable.span(), "encrypted here")
-                .help("put the decrypted value, marked `!secret`, in a file that only you can read, and pass it with"
-                        + " `-e @FILE`");
+                .note(Vault.current().valueFailureReason())
+                .help(Vault.PASSWORD_HELP);
     }
 
     private static Diagnostic tooEarly(Use use, VariablesSetByTasks.Set set) {

@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.inventory.VaultDetector;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
@@ -44,7 +45,12 @@ public enum DocumentKind {
         Path name = file.getFileName();
         String lower = name == null ? "" : name.toString().toLowerCase(Locale.ROOT);
         boolean yaml = YAML.stream().anyMatch(lower::endsWith);
-        Optional<SourceText> source = new SourceTextReader().read(file, new DiagnosticCollector());
+        Optional<SourceText> source = new SourceTextReader()
+                .read(file, new DiagnosticCollector())
+                .flatMap(s -> VaultDetector.plaintext(s, new DiagnosticCollector()));
+        if (source.isEmpty() && VaultDetector.isEncrypted(file)) {
+            return yaml ? VARIABLES : INVENTORY;
+        }
         if (!yaml && source.filter(DocumentKind::beginsWithSection).isPresent()) {
             // An INI file. Letting the YAML parser fail on it would be slow.
             return INVENTORY;

@@ -1,0 +1,72 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.plan.AccessSettings;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The login and vault options. A plan saves them, and {@code run} and {@code resume} may override them. */
+public final class AccessOptions {
+    @Option(
+            names = {"-u", "--user"},
+            paramLabel = "USER",
+            description = "Log in as this user on hosts without ansible_user.")
+    private @Nullable String user;
+
+    @Option(
+            names = {"--private-key", "--key-file"},
+            paramLabel = "FILE",
+            description = "Log in with this key on hosts without ansible_ssh_private_key_file.")
+    private @Nullable String privateKey;
+
+    @Mixin
+    private InputOptions inputs = new InputOptions();
+
+    InputOptions inputs() {
+        return inputs;
+    }
+
+    /** Takes the options that were not given from an earlier command. */
+    void inherit(AccessSettings earlier) {
+        user = Optional.ofNullable(user).or(earlier::user).orElse(null);
+        privateKey = Optional.ofNullable(privateKey).or(earlier::privateKey).orElse(null);
+        inputs.inherit(earlier);
+    }
+
+    AccessSettings settings() {
+        return new AccessSettings(
+                Optional.ofNullable(user),
+                Optional.ofNullable(privateKey).map(AccessOptions::absolutePath),
+                inputs.passwordSources().stream()
+                        .map(VaultId::repeatableArgument)
+                        .toList(),
+                inputs.givenScriptTimeout());
+    }
+
+    /** Returns the login options as variables. Each uses the alias that the variable's other aliases override. */
+    List<InventoryVariable> variables() {
+        AccessSettings settings = settings();
+        return Stream.of(
+                        settings.user().map(name -> variable("ansible_user", "--user", name)),
+                        settings.privateKey().map(file -> variable("ansible_private_key_file", "--private-key", file)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static InventoryVariable variable(String name, String option, String value) {
+        return new InventoryVariable(name, new Value.Text(value), new SourceText(option, value).all());
+    }
+
+    /** Expands {@code ~/} and makes the path absolute, since a saved plan may be run from another directory. */
+    static String absolutePath(String file) {
+        String expanded = file.startsWith("~/") ? System.getProperty("user.home") + file.substring(1) : file;
+        return Path.of(expanded).toAbsolutePath().toString();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.plan.AccessSettings;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
+import dev.rappel.engine.value.Vault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options for reading encrypted files and running inventory scripts. */
+public final class InputOptions {
+    static final String PASSWORD_FILE_VARIABLE = "ANSIBLE_VAULT_PASSWORD_FILE";
+
+    private static final String DEFAULT_SCRIPT_TIMEOUT = "2m";
+
+    @Option(
+            names = "--vault-id",
+            paramLabel = "[ID@]SOURCE",
+            description = "Read a vault password from a file, a script or `prompt`. Repeatable.")
+    private List<String> vaultIds = new ArrayList<>();
+
+    @Option(
+            names = {"--vault-password-file", "--vault-pass-file"},
+            paramLabel = "FILE",
+            description = "Read a vault password from a file or a script, in addition to " + PASSWORD_FILE_VARIABLE
+                    + ". Repeatable.")
+    private List<String> passwordFiles = new ArrayList<>();
+
+    @Option(
+            names = {"-J", "--ask-vault-pass", "--ask-vault-password"},
+            description = "Prompt for a vault password.")
+    private boolean askPassword;
+
+    @Option(
+            names = "--script-timeout",
+            paramLabel = "DURATION",
+            description = "Time limit for each call of an inventory or vault password script (default: "
+                    + DEFAULT_SCRIPT_TIMEOUT + ").")
+    private @Nullable String scriptTimeout;
+
+    /** Takes the options that were not given from an earlier command. */
+    void inherit(AccessSettings earlier) {
+        if (vaultIds.isEmpty() && passwordFiles.isEmpty() && !askPassword) {
+            vaultIds = earlier.vaultIds();
+        }
+        scriptTimeout = givenScriptTimeout().or(earlier::scriptTimeout).orElse(null);
+    }
+
+    /** Reads the vault passwords, prompting if necessary. */
+    public Vault vault() throws Failure, InterruptedException {
+        List<byte[]> passwords = new ArrayList<>();
+        for (VaultId id : passwordSources()) {
+            passwords.add(id.readPassword(scriptTimeout()));
+        }
+        return new Vault(passwords);
+    }
+
+    List<VaultId> passwordSources() {
+        List<VaultId> sources = new ArrayList<>();
+        vaultIds.forEach(id -> sources.add(VaultId.parse(id)));
+        Stream.concat(
+                        passwordFiles.stream(),
+                        Stream.ofNullable(System.getenv(PASSWORD_FILE_VARIABLE)).filter(file -> !file.isEmpty()))
+                .forEach(file -> sources.add(VaultId.ofFile(VaultId.DEFAULT_LABEL, file)));
+        if (askPassword) {
+            sources.add(new VaultId(VaultId.DEFAULT_LABEL, VaultId.PROMPT));
+        }
+        return sources.stream().distinct().toList();
+    }
+
+    Optional<String> givenScriptTimeout() {
+        return Optional.ofNullable(scriptTimeout);
+    }
+
+    public Duration scriptTimeout() throws Failure {
+        return DurationText.parse(givenScriptTimeout().orElse(DEFAULT_SCRIPT_TIMEOUT))
+                .filter(Duration::isPositive)
+                .orElseThrow(
+                        () -> Failure.of(Failure.Kind.USAGE, "--script-timeout takes a duration such as 30s or 5m"));
+    }
+}
