@@ -47,6 +47,7 @@ public record SavedPlan(Path file, Plan plan) {
                     .help("rappel run " + file + ", or plan again");
         }
         rejectPipes();
+        rejectMaskedOptions();
         List<String> extra = new ArrayList<>();
         for (String saved : plan.request().extra()) {
             if (!saved.contains(SecretMasker.MASK)) {
@@ -88,6 +89,21 @@ public record SavedPlan(Path file, Plan plan) {
                             "the plan was created from a command's output, which is no longer available")
                     .why(pipe.get() + " existed only while that command ran")
                     .help("write the output to a file, and plan again with that file");
+        }
+    }
+
+    /** Rejects a plan whose paths or selection were masked: {@code -l '!HOST'} would no longer exclude the host. */
+    private void rejectMaskedOptions() throws Failure {
+        PlanRequest request = plan.request();
+        Optional<String> masked = request.arguments().stream()
+                .filter(argument ->
+                        argument.contains(SecretMasker.MASK) && !request.extra().contains(argument))
+                .findFirst();
+        if (masked.isPresent()) {
+            throw Failure.of(Failure.Kind.REFUSED, "the original options were not saved completely")
+                    .why(masked.get() + " contains the text of a secret, such as a value from an encrypted file")
+                    .help(
+                            "run the playbook with the original options; move values that are not secret out of the vault");
         }
     }
 

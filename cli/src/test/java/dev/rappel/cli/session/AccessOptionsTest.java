@@ -1,13 +1,17 @@
 package dev.rappel.cli.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanFile;
+import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -44,6 +48,15 @@ final class AccessOptionsTest {
         assertThat(settings.values())
                 .map(host -> host.user().orElseThrow() + " " + host.keyFile().orElseThrow())
                 .containsExactly("given /given", "own /own", "own /own");
+    }
+
+    @Test
+    void a_saved_plan_whose_limit_was_masked_is_refused() {
+        PlanRequest request = parse("-l", "all:!" + SecretMasker.MASK + "1").toRequest(List.of(), false);
+        SavedPlan saved = new SavedPlan(directory, new Plan("7K3", Instant.EPOCH, request, List.of(), List.of()));
+        assertThatThrownBy(() -> saved.options(parse()))
+                .isInstanceOfSatisfying(
+                        Failure.class, failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.REFUSED));
     }
 
     @Test
