@@ -8,13 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options for reading encrypted files and running inventory scripts. */
 public final class InputOptions {
-    static final String PASSWORD_FILE_VARIABLE = "ANSIBLE_VAULT_PASSWORD_FILE";
+    private static final String PASSWORD_FILE_VARIABLE = "ANSIBLE_VAULT_PASSWORD_FILE";
 
     private static final String DEFAULT_SCRIPT_TIMEOUT = "2m";
 
@@ -57,16 +56,31 @@ public final class InputOptions {
         for (VaultId id : passwordSources()) {
             passwords.add(id.readPassword(scriptTimeout()));
         }
+        passwordFromEnvironment().ifPresent(passwords::add);
         return new Vault(passwords);
+    }
+
+    /**
+     * The variable may be set for Ansible's sake, so an unusable file must not stop a command that needs no password.
+     * One that does need it fails with the usual advice.
+     */
+    private Optional<byte[]> passwordFromEnvironment() throws Failure, InterruptedException {
+        String file = System.getenv(PASSWORD_FILE_VARIABLE);
+        if (file == null || file.isEmpty()) {
+            return Optional.empty();
+        }
+        Duration timeout = scriptTimeout();
+        try {
+            return Optional.of(VaultId.ofFile(VaultId.DEFAULT_LABEL, file).readPassword(timeout));
+        } catch (Failure unusable) {
+            return Optional.empty();
+        }
     }
 
     List<VaultId> passwordSources() {
         List<VaultId> sources = new ArrayList<>();
         vaultIds.forEach(id -> sources.add(VaultId.parse(id)));
-        Stream.concat(
-                        passwordFiles.stream(),
-                        Stream.ofNullable(System.getenv(PASSWORD_FILE_VARIABLE)).filter(file -> !file.isEmpty()))
-                .forEach(file -> sources.add(VaultId.ofFile(VaultId.DEFAULT_LABEL, file)));
+        passwordFiles.forEach(file -> sources.add(VaultId.ofFile(VaultId.DEFAULT_LABEL, file)));
         if (askPassword) {
             sources.add(new VaultId(VaultId.DEFAULT_LABEL, VaultId.PROMPT));
         }

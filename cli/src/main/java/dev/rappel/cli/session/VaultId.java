@@ -72,7 +72,7 @@ record VaultId(String label, String source) {
 
     private byte[] readFile(Path file) throws Failure {
         Failure unreadable = Failure.of(Failure.Kind.INVALID, "cannot read the vault password file " + file)
-                .help("check --vault-password-file, --vault-id and " + InputOptions.PASSWORD_FILE_VARIABLE);
+                .help("check --vault-password-file and --vault-id");
         if (!isPipe() && !Files.isRegularFile(file)) {
             throw unreadable.why(Files.exists(file) ? "it is not a regular file" : "it does not exist");
         }
