@@ -1,6 +1,6 @@
 - hosts: app
   tasks:
-    - slurp: ls
+    - fetch: ls
     - apt_key: {url: x}
     - ansible.posix.synchronize: {src: a, dest: /b}
     - ansible.posix.sysctl: {name: vm.swappiness, value: "1"}

@@ -28,8 +28,8 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule file = boundary(
             "modules.file",
-            "BlockinfileModule CopyModule FileModule FileSpecs GetUrlModule LineinfileModule PlannedLink StatModule"
-                    + " TemplateModule UnarchiveModule");
+            "BlockinfileModule CopyModule FileModule FileSpecs FindModule GetUrlModule LineinfileModule PlannedLink"
+                    + " ReplaceModule SlurpModule StatModule TemplateModule UnarchiveModule");
 
     @ArchTest
     static final ArchRule etcd_host = boundary(

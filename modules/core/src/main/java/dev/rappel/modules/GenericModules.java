@@ -16,12 +16,15 @@ import dev.rappel.modules.control.SetFactModule;
 import dev.rappel.modules.file.CopyModule;
 import dev.rappel.modules.file.FileModule;
 import dev.rappel.modules.file.FileSpecs;
+import dev.rappel.modules.file.SlurpModule;
 import dev.rappel.modules.file.StatModule;
 import dev.rappel.modules.file.TemplateModule;
 import dev.rappel.modules.file.archive.UnarchiveModule;
 import dev.rappel.modules.file.download.GetUrlModule;
 import dev.rappel.modules.file.edit.BlockinfileModule;
 import dev.rappel.modules.file.edit.LineinfileModule;
+import dev.rappel.modules.file.edit.ReplaceModule;
+import dev.rappel.modules.file.find.FindModule;
 import dev.rappel.modules.host.FactsModule;
 import dev.rappel.modules.host.FactsModuleSpec;
 import dev.rappel.modules.host.RebootModule;
@@ -30,6 +33,10 @@ import dev.rappel.modules.packages.PackageModule;
 import dev.rappel.modules.probe.ProbeSpecs;
 import dev.rappel.modules.probe.UriModule;
 import dev.rappel.modules.probe.WaitForModule;
+import dev.rappel.modules.query.GetentModule;
+import dev.rappel.modules.query.PackageFactsModule;
+import dev.rappel.modules.query.PingModule;
+import dev.rappel.modules.query.ServiceFactsModule;
 import dev.rappel.modules.systemd.SystemdModule;
 import dev.rappel.modules.systemd.SystemdSpec;
 import java.util.List;
@@ -51,6 +58,13 @@ public final class GenericModules implements ModuleSource {
                 new ModuleRegistration(FileSpecs.TEMPLATE, TemplateModule::new),
                 new ModuleRegistration(LineinfileModule.SPEC, LineinfileModule::new),
                 new ModuleRegistration(BlockinfileModule.SPEC, BlockinfileModule::new),
+                new ModuleRegistration(ReplaceModule.SPEC, ReplaceModule::new),
+                new ModuleRegistration(SlurpModule.SPEC, SlurpModule::new),
+                new ModuleRegistration(FindModule.SPEC, FindModule::new),
+                new ModuleRegistration(PingModule.SPEC, PingModule::new),
+                new ModuleRegistration(GetentModule.SPEC, GetentModule::new),
+                new ModuleRegistration(PackageFactsModule.SPEC, PackageFactsModule::new),
+                new ModuleRegistration(ServiceFactsModule.SPEC, ServiceFactsModule::new),
                 new ModuleRegistration(StatModule.SPEC, StatModule::new),
                 new ModuleRegistration(GetUrlModule.SPEC, GetUrlModule::new),
                 new ModuleRegistration(UnarchiveModule.SPEC, UnarchiveModule::new),

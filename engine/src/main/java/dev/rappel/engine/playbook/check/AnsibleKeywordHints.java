@@ -184,9 +184,6 @@ public final class AnsibleKeywordHints {
                     "dpkg_selections",
                     "use `command: {cmd: apt-mark hold NAME, unless: apt-mark showhold |" + " grep -qx NAME}`"),
             Map.entry("debconf", "use `command: {cmd: debconf-set-selections, stdin: …}`"),
-            Map.entry("package_facts", read("dpkg-query -W")),
-            Map.entry("service_facts", read("systemctl show NAME")),
-            Map.entry("getent", read("getent passwd NAME")),
             Map.entry(
                     "modprobe",
                     "use `command: {cmd: modprobe NAME, unless: test -d /sys/module/NAME}`, and `copy` a file to"
@@ -203,15 +200,11 @@ public final class AnsibleKeywordHints {
             Map.entry("ufw", FIREWALL),
             Map.entry("tempfile", "choose a path and create it with `file`"),
             Map.entry("pip", "use `command: {argv: [pip, install, …], unless: …}`"),
-            Map.entry("replace", "use `lineinfile` with `regexp`, or manage the whole file with `template` or `copy`"),
             Map.entry("assemble", "manage the whole file with `template` or `copy`"),
-            Map.entry("ping", "use `rappel facts` to check that hosts are reachable"),
             Map.entry(
                     "wait_for_connection",
                     "remove this task: an unreachable host stops the play; to wait for a port, use `wait_for`"),
-            Map.entry("slurp", read("cat FILE")),
             Map.entry("fetch", read("cat FILE")),
-            Map.entry("find", read("find DIRECTORY -name …")),
             Map.entry(
                     "mount", "`copy` a unit such as /etc/systemd/system/srv-data.mount, then start it with `systemd`"),
             Map.entry("hostname", "use `command: {cmd: hostnamectl set-hostname NAME, unless: …}`"),
@@ -275,6 +268,7 @@ public final class AnsibleKeywordHints {
             Map.entry("group.local", ONLY_LOCAL),
             Map.entry("group.non_unique", "remove this argument: each group must have a unique GID"),
             Map.entry("lineinfile.backup", NO_BACKUP),
+            Map.entry("replace.backup", NO_BACKUP),
             Map.entry(
                     "package.allow_downgrade",
                     "remove this argument: the version given in `name` is installed even if it is older"),

@@ -14,7 +14,7 @@ import dev.rappel.modules.file.path.PathState;
 import dev.rappel.modules.file.path.UploadedContent;
 import java.util.Optional;
 
-/** The common base of {@code lineinfile} and {@code blockinfile}, which edit the text of a file. */
+/** The common base of {@code lineinfile}, {@code blockinfile} and {@code replace}, which edit the text of a file. */
 public abstract class EditModule<A extends Record & TextEditArguments> extends FilePlacementModule<A> {
     @Override
     public PathQuery query(ModuleCall<A> call) {
@@ -58,10 +58,7 @@ public abstract class EditModule<A extends Record & TextEditArguments> extends F
                 return new Change.None<>();
             }
             if (!edit.file().create()) {
-                return new Change.Blocked<>(
-                        "no such file: " + path,
-                        "correct `path`, or set `create: true` to create the file",
-                        Change.Lifted.BY_PROGRAMS);
+                return new Change.Blocked<>("no such file: " + path, edit.missingFileHelp(), Change.Lifted.BY_PROGRAMS);
             }
         }
         Optional<String> text = text(state);
@@ -83,7 +80,7 @@ public abstract class EditModule<A extends Record & TextEditArguments> extends F
                 ? super.diff(state, call)
                 : new Change.Blocked<>(
                         "the edit is not idempotent: every run would change " + path + " again",
-                        "make `regexp` match the line that the task writes, and no other",
+                        edit.idempotenceHelp(),
                         Change.Lifted.BY_ACTS);
     }
 

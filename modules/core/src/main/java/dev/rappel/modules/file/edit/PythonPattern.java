@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** A regular expression in Python syntax, as used in Ansible playbooks. */
-record PythonPattern(Pattern java) {
+public record PythonPattern(Pattern java) {
     /**
      * A backreference or escape in a replacement string: {@code \1}, {@code \g<name>}, {@code \\}.
      */
@@ -20,9 +20,15 @@ record PythonPattern(Pattern java) {
      *
      * @param argument the argument's name, for messages
      */
-    static PythonPattern of(String argument, String written) {
+    public static PythonPattern of(String argument, String written) {
+        return of(argument, written, 0);
+    }
+
+    /** Compiles an expression with additional {@link Pattern} flags. */
+    public static PythonPattern of(String argument, String written, int flags) {
         try {
-            return new PythonPattern(Pattern.compile(translated(written), Pattern.UNIX_LINES));
+            return new PythonPattern(
+                    Pattern.compile(translated(written, (flags & Pattern.MULTILINE) != 0), Pattern.UNIX_LINES | flags));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("`%s` is not a valid regular expression: %s"
                     .formatted(argument, e.getDescription().toLowerCase(Locale.ROOT)));
@@ -33,7 +39,7 @@ record PythonPattern(Pattern java) {
      * Translates to Java syntax, which allows nested character classes and names groups
      * differently.
      */
-    private static String translated(String written) {
+    private static String translated(String written, boolean multiline) {
         StringBuilder java = new StringBuilder();
         int set = -1;
         for (int at = 0; at < written.length(); at++) {
@@ -50,6 +56,9 @@ record PythonPattern(Pattern java) {
                 java.append(not ? "[^" : "[");
                 at += not ? 1 : 0;
                 set = at + 1;
+            } else if (c == '^' && multiline) {
+                // Unlike Python's, Java's ^ does not match after the final newline or in an empty text.
+                java.append("(?<![^\\n])");
             } else if (c == '{') {
                 Matcher times = QUANTIFIER.matcher(written).region(at, written.length());
                 boolean plain = !times.lookingAt();
@@ -105,12 +114,12 @@ record PythonPattern(Pattern java) {
             String sign = reference.group(3);
             return Matcher.quoteReplacement(
                     sign == null
-                            ? groupValue(match, reference.group(reference.group(1) == null ? 2 : 1))
+                            ? groupValue("line", match, reference.group(reference.group(1) == null ? 2 : 1))
                             : sign.equals("n") ? "\n" : sign.equals("t") ? "\t" : sign);
         });
     }
 
-    private static String groupValue(Matcher match, String group) {
+    static String groupValue(String argument, Matcher match, String group) {
         try {
             String held = Character.isDigit(group.charAt(0))
                     ? match.group(Integer.parseInt(group))
@@ -118,7 +127,7 @@ record PythonPattern(Pattern java) {
             return held == null ? "" : held;
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "`line` refers to the group `" + group + "`, which is not defined in `regexp`", e);
+                    "`" + argument + "` refers to the group `" + group + "`, which is not defined in `regexp`", e);
         }
     }
 }

@@ -1,0 +1,59 @@
+package dev.rappel.modules.file.edit;
+
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Replaces every match of a pattern, like Python's {@code re.sub}. */
+record Substitution(Pattern pattern, String replacement) {
+    /** An escape in a replacement. The groups are an octal code, a group number, a group name and any other character. */
+    private static final Pattern ESCAPE =
+            Pattern.compile("\\\\(?:(0[0-7]{0,2}|[1-3][0-7]{2})|([1-9][0-9]?)|g<(\\w+)>|(.?))", Pattern.DOTALL);
+
+    private static final Map<String, String> CHARACTERS =
+            Map.of("a", "\007", "b", "\b", "f", "\f", "n", "\n", "r", "\r", "t", "\t", "v", "\013", "\\", "\\");
+
+    /** Throws {@link IllegalArgumentException} if the replacement has an invalid escape or group reference. */
+    void check() {
+        Matcher empty =
+                Pattern.compile(pattern.pattern() + "|", pattern.flags()).matcher("");
+        var _ = empty.find();
+        var _ = expand(empty);
+    }
+
+    String apply(String text) {
+        Matcher plain = pattern.matcher(text);
+        // After an empty match, Python tries a longer one at the same position, whereas Java skips a character.
+        Matcher advancing = Pattern.compile("(?:" + pattern.pattern() + ")(?!\\G)", pattern.flags())
+                .matcher(text);
+        StringBuilder result = new StringBuilder();
+        int position = 0;
+        Matcher match = plain;
+        while (match.find(position)) {
+            result.append(text, position, match.start()).append(expand(match));
+            position = match.end();
+            match = match.start() == position ? advancing : plain;
+        }
+        return result.append(text, position, text.length()).toString();
+    }
+
+    private String expand(Matcher match) {
+        return ESCAPE.matcher(replacement).replaceAll(escape -> Matcher.quoteReplacement(resolve(escape, match)));
+    }
+
+    private static String resolve(MatchResult escape, Matcher match) {
+        if (escape.group(1) != null) {
+            return Character.toString(Integer.parseInt(escape.group(1), 8));
+        }
+        String character = escape.group(4);
+        if (character == null) {
+            return PythonPattern.groupValue("replace", match, escape.group(escape.group(2) == null ? 3 : 2));
+        }
+        if (character.matches("[A-Za-z]?") && !CHARACTERS.containsKey(character)) {
+            throw new IllegalArgumentException(
+                    "`replace` has the invalid escape `" + escape.group() + "`; write `\\\\` for a backslash");
+        }
+        return CHARACTERS.getOrDefault(character, escape.group());
+    }
+}

@@ -1,0 +1,98 @@
+package dev.rappel.modules.file.find;
+
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.file.path.HostPath;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A directory entry as printed by {@code find.sh}.
+ *
+ * @param attributes the values of the {@link Column}s
+ * @param path relative to the searched directory; empty for that directory itself
+ */
+record FoundEntry(List<String> attributes, String user, String group, String path) {
+    private enum Column {
+        ACCESS,
+        TYPE,
+        TARGET_TYPE,
+        MODE,
+        UID,
+        GID,
+        SIZE,
+        INODE,
+        DEV,
+        NLINK,
+        ATIME,
+        MTIME,
+        CTIME
+    }
+
+    private static final List<Column> COLUMNS = List.of(Column.values());
+
+    /** The result fields of the twelve mode bits, highest first. Ansible has none for the sticky bit. */
+    private static final List<String> MODE_FIELDS =
+            List.of("isuid", "isgid", "", "rusr", "wusr", "xusr", "rgrp", "wgrp", "xgrp", "roth", "woth", "xoth");
+
+    private String get(Column column) {
+        return attributes.get(COLUMNS.indexOf(column));
+    }
+
+    /** Whether the entry has this type, given as a letter of {@code find -type}. */
+    boolean is(String type) {
+        return get(Column.TYPE).equals(type);
+    }
+
+    boolean leadsToDirectory() {
+        return get(Column.TARGET_TYPE).equals("d");
+    }
+
+    boolean isDenied() {
+        return get(Column.ACCESS).equals("denied");
+    }
+
+    String name() {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    String parent() {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
+
+    long size() {
+        return Long.parseLong(get(Column.SIZE));
+    }
+
+    double time(FindArguments.Timestamp timestamp) {
+        return Double.parseDouble(get(Column.valueOf(timestamp.name())));
+    }
+
+    Value.MapValue describe(HostPath root) {
+        int mode = Integer.parseInt(get(Column.MODE), 8);
+        ResultBuilder result = new ResultBuilder()
+                .put("path", root.in(path).text())
+                .put("mode", "%04o".formatted(mode))
+                .put("isreg", is("f"))
+                .put("isdir", is("d"))
+                .put("islnk", is("l"))
+                .put("isblk", is("b"))
+                .put("ischr", is("c"))
+                .put("isfifo", is("p"))
+                .put("issock", is("s"))
+                .put("pw_name", user.equals(get(Column.UID)) ? "" : user)
+                .put("gr_name", group.equals(get(Column.GID)) ? "" : group);
+        for (Column column : List.of(Column.UID, Column.GID, Column.SIZE, Column.INODE, Column.DEV, Column.NLINK)) {
+            result.put(column.name().toLowerCase(Locale.ROOT), Long.parseUnsignedLong(get(column)));
+        }
+        for (FindArguments.Timestamp timestamp : FindArguments.Timestamp.values()) {
+            result.put(timestamp.name().toLowerCase(Locale.ROOT), new Value.Decimal(time(timestamp)));
+        }
+        for (int i = 0; i < MODE_FIELDS.size(); i++) {
+            if (!MODE_FIELDS.get(i).isEmpty()) {
+                result.put(MODE_FIELDS.get(i), (mode & (04000 >> i)) != 0);
+            }
+        }
+        return result.fields();
+    }
+}

@@ -1,0 +1,9 @@
+package dev.rappel.modules.query;
+
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+
+/** Arguments of {@code ping}. */
+public record PingArguments(
+        @Doc("The value to return. As in Ansible, `crash` makes the task fail.") @DefaultValue("pong")
+        String data) {}

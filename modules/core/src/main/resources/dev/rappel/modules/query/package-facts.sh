@@ -1,0 +1,18 @@
+# shellcheck shell=sh
+# Prints the packages of the first manager among the arguments that has any, as tab-separated fields.
+for manager; do
+  list=
+  if [ "$manager" = apt ] && command -v dpkg-query > /dev/null; then
+    native=$(dpkg --print-architecture) || exit
+    # shellcheck disable=SC2016
+    list=$(dpkg-query -W -f 'apt\t${Package}\t${Version}\t${Architecture}\t${Section}\t${db:Status-Status}\t'"$native"'\n') || exit
+  elif [ "$manager" = rpm ] && command -v rpm > /dev/null; then
+    list=$(rpm -qa --qf 'rpm\t%{NAME}\t%{VERSION}\t%{ARCH}\t%{RELEASE}\t%{EPOCH}\n') || exit
+  fi
+  if [ -n "$list" ]; then
+    printf '%s\n' "$list"
+    exit 0
+  fi
+done
+echo "no packages found with: $*" >&2
+exit 1
