@@ -3,6 +3,7 @@ package dev.rappel.modules.file.find;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.HostPath;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
@@ -68,6 +69,13 @@ record FoundEntry(List<String> attributes, String user, String group, String pat
         return Double.parseDouble(get(Column.valueOf(timestamp.name())));
     }
 
+    /** Returns a number that renders as in Python, without the exponent that Java would use for a timestamp. */
+    private static Value decimal(double number) {
+        BigDecimal digits = BigDecimal.valueOf(number);
+        return new Value.Decimal(
+                number, digits.setScale(Math.max(1, digits.scale())).toPlainString());
+    }
+
     Value.MapValue describe(HostPath root) {
         int mode = Integer.parseInt(get(Column.MODE), 8);
         ResultBuilder result = new ResultBuilder()
@@ -86,7 +94,7 @@ record FoundEntry(List<String> attributes, String user, String group, String pat
             result.put(column.name().toLowerCase(Locale.ROOT), Long.parseUnsignedLong(get(column)));
         }
         for (FindArguments.Timestamp timestamp : FindArguments.Timestamp.values()) {
-            result.put(timestamp.name().toLowerCase(Locale.ROOT), new Value.Decimal(time(timestamp)));
+            result.put(timestamp.name().toLowerCase(Locale.ROOT), decimal(time(timestamp)));
         }
         for (int i = 0; i < MODE_FIELDS.size(); i++) {
             if (!MODE_FIELDS.get(i).isEmpty()) {

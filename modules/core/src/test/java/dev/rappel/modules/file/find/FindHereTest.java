@@ -56,6 +56,15 @@ class FindHereTest {
     }
 
     @Test
+    void renders_timestamps_without_an_exponent() throws Exception {
+        Files.setLastModifiedTime(
+                Files.writeString(directory.resolve("f"), ""), FileTime.fromMillis(1_700_000_000_000L));
+        var call = Arguments.call(FindArguments.class, "{paths: " + directory + "}");
+        assertThat(Rounds.observe(new LocalHost(), new FindModule(), call).toString())
+                .contains("written=1700000000.0]");
+    }
+
+    @Test
     void rejects_unsupported_arguments_and_units() {
         assertThatThrownBy(() -> find("contains: x")).hasMessageContaining("contains");
         assertThatThrownBy(() -> find("age: 1y")).hasMessageContaining("`age` must be");
