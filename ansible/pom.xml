@@ -16,5 +16,10 @@
       <groupId>dev.rappel</groupId>
       <artifactId>rappel-engine</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

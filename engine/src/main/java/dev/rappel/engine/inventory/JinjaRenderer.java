@@ -1,24 +1,32 @@
 package dev.rappel.engine.inventory;
 
+import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
  * Renders Jinja templates in one host's connection variables. A string is left unchanged if it uses syntax that
- * {@link JinjaExpression} does not support, refers to an undefined value, or exceeds the size limits. In practice,
+ * {@link InventoryTemplates} does not support, refers to an undefined value, or exceeds the size limits. In practice,
  * such templates are one line long and use only a few variables.
  */
 public final class JinjaRenderer implements UnaryOperator<Value> {
-    /** The maximum depth of variable references and of nested brackets or conditions. */
-    static final int MAX_DEPTH = 20;
+    /** The maximum depth of variable references. */
+    private static final int MAX_DEPTH = 20;
 
     private static final int MAX_LOOKUPS = 1000;
-    private static final int MAX_LENGTH = 100_000;
+
+    /** Defers loading the interpreter until a value contains Jinja. */
+    private static final class Interpreter {
+        static final Optional<InventoryTemplates> INSTANCE = ServiceLoader.load(
+                        InventoryTemplates.class, InventoryTemplates.class.getClassLoader())
+                .findFirst();
+    }
 
     private final Inventory inventory;
     private final Host host;
@@ -28,7 +36,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
     private final Lookups lookups;
 
     /** Tracks variable lookups across all hosts. */
-    static final class Lookups {
+    private static final class Lookups {
         /** The variables being rendered, for cycle detection. */
         private final Set<String> open = new HashSet<>();
 
@@ -44,10 +52,16 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
      * @param vars the host's variables, including the play's
      */
     public JinjaRenderer(Inventory inventory, Host host, VariableLayers vars) {
-        this(inventory, host, vars, n -> Optional.ofNullable(System.getenv(n)), new Lookups());
+        this(inventory, host, vars, n -> Optional.ofNullable(System.getenv(n)));
     }
 
-    JinjaRenderer(
+    /** Creates a renderer that reads environment variables from the given function. */
+    public JinjaRenderer(
+            Inventory inventory, Host host, VariableLayers vars, Function<String, Optional<String>> environment) {
+        this(inventory, host, vars, environment, new Lookups());
+    }
+
+    private JinjaRenderer(
             Inventory inventory,
             Host host,
             VariableLayers vars,
@@ -67,37 +81,39 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
 
     @Override
     public Value apply(Value value) {
-        try {
-            return rendered(value);
-        } catch (JinjaExpression.UnresolvedException e) {
-            return value;
-        }
+        return render(value).orElse(value);
     }
 
-    private Value rendered(Value value) throws JinjaExpression.UnresolvedException {
+    private Optional<Value> render(Value value) {
         if (value instanceof Value.Secret secret) {
-            return new Value.Secret(rendered(secret.reveal()));
+            return render(secret.reveal()).map(Value.Secret::new);
         }
-        return value instanceof Value.Text(String text) && isTemplate(text) ? new JinjaText(text, this).value() : value;
+        if (value instanceof Value.Text(String text) && isTemplate(text)) {
+            return Interpreter.INSTANCE.flatMap(
+                    jinja -> jinja.render(text, this::find, name -> of(name).map(other -> other::find), environment));
+        }
+        return Optional.of(value);
     }
 
-    /** Returns the rendered value of a variable on this host, or empty if it is undefined. */
-    Optional<Value> find(String name) throws JinjaExpression.UnresolvedException {
+    /** Renders a variable of this host. One that cannot be rendered is unknown, so no default replaces it. */
+    private NameBindings.Bound find(String name) {
         Optional<Value> given = vars.value(name);
         if (given.isEmpty()) {
             return switch (name) {
-                case "groups" -> Optional.of(inventory.groupsValue());
+                case "groups" -> new NameBindings.Known(inventory.groupsValue());
                 case "inventory_dir" ->
-                    Optional.of(new Value.Text(inventoryDirectory().toString()));
-                default -> Optional.empty();
+                    new NameBindings.Known(new Value.Text(inventoryDirectory().toString()));
+                default -> new NameBindings.Absent();
             };
         }
         String lookupKey = host.name() + " " + name;
         if (!lookups.begin(lookupKey)) {
-            throw new JinjaExpression.UnresolvedException();
+            return new NameBindings.Unknown();
         }
         try {
-            return Optional.of(rendered(given.get()));
+            return render(given.get())
+                    .<NameBindings.Bound>map(NameBindings.Known::new)
+                    .orElseGet(NameBindings.Unknown::new);
         } finally {
             lookups.open.remove(lookupKey);
         }
@@ -110,24 +126,11 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
     }
 
     /** Returns the renderer for the named host. */
-    Optional<JinjaRenderer> of(String name) {
+    private Optional<JinjaRenderer> of(String name) {
         return name.equals(host.name())
                 ? Optional.of(this)
                 : inventory
                         .host(name)
                         .map(other -> new JinjaRenderer(inventory, other, inventory.vars(other), environment, lookups));
-    }
-
-    /** Returns the string, or throws if it exceeds the length limit. */
-    static String checkLength(String text) throws JinjaExpression.UnresolvedException {
-        if (text.length() > MAX_LENGTH) {
-            throw new JinjaExpression.UnresolvedException();
-        }
-        return text;
-    }
-
-    /** Returns an environment variable, or an empty string if it is unset. */
-    Value environment(String name) {
-        return new Value.Text(environment.apply(name).orElse(""));
     }
 }

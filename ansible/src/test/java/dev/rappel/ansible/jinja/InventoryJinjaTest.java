@@ -1,7 +1,11 @@
-package dev.rappel.engine.inventory;
+package dev.rappel.ansible.jinja;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.inventory.JinjaRenderer;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.Value;
@@ -15,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Expected texts are those that ansible-core 2.19 gives. */
-final class JinjaRendererTest {
+final class InventoryJinjaTest {
     private static final String HOSTS = """
             bastion:
               hosts:
@@ -49,8 +53,7 @@ final class JinjaRendererTest {
                         inventory,
                         host,
                         inventory.vars(host),
-                        name -> Optional.ofNullable(Map.of("HOME", "/home/eva").get(name)),
-                        new JinjaRenderer.Lookups())
+                        name -> Optional.ofNullable(Map.of("HOME", "/home/eva").get(name)))
                 .apply(new Value.Text(text));
     }
 
@@ -71,6 +74,10 @@ final class JinjaRendererTest {
         {{ '-J ' ~ jump if jump is defined else 'direct' }}           | direct
         {% if 'bastion' in groups %}-J gate{% endif %}                | -J gate
         {% if jump is defined %}{{ jump }}{% elif n != 5 %}no{% else %}yes{% endif %} | yes
+        `{{ ip | regex_replace('1', '2') }}` | 20.0.0.2
+        {% for a in list %}{{ a }}{% endfor %} | ab
+        {% if jump %}a{% elif jump == 'x' %}b{% elif n == '5' %}{{ n }}{% endif %} | 5
+        `{{ (jump ~ 'x') | default('y') }}{{ true }}` | ytrue
         x {%- if not jump is defined -%} y {%- endif %}               | xy
         """)
     void expressions_have_the_values_that_ansible_gives_them(String template, String expected) {
@@ -80,18 +87,17 @@ final class JinjaRendererTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         {{ missing }}
+        x{{ locked }}
+        `{{ round | default('x') }}`
         {{ round }}
         {{ ip.x.y }}
-        `{{ ip | regex_replace('1', '2') }}`
         {{ lookup('pipe', 'reboot') }}
         {{ n + '1' }}
         {{ 1 + n ~ 2 }}
-        {{ true + true }}
         {{ ip
         {{ }}
         {{ ) }}
         {{ hostvars }}
-        {% for a in list %}{{ a }}{% endfor %}
         {% endif %}
         {% if ip %}x
         """)
@@ -113,7 +119,11 @@ final class JinjaRendererTest {
         assertThat(render("{{ user | default(omit) }}")).isEqualTo(new Value.Nothing());
         assertThat(render("{{ pw }}")).isEqualTo(new Value.Secret(new Value.Text("hunter2")));
         assertThat(render("{{ 'a' ~ pw }}-")).isEqualTo(new Value.Secret(new Value.Text("ahunter2-")));
-        assertThat(VaultDetector.isIn(render("{{ locked }}"))).isTrue();
+        assertThat(render("{{ locked }}"))
+                .isEqualTo(inventory
+                        .vars(inventory.host("e1").orElseThrow())
+                        .value("locked")
+                        .orElseThrow());
     }
 
     @ParameterizedTest

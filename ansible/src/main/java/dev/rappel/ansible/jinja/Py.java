@@ -1,0 +1,213 @@
+package dev.rappel.ansible.jinja;
+
+import java.math.BigDecimal;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Python's data model over String, Long, Double, Boolean, List, Map and the types declared here. */
+final class Py {
+    enum Constant {
+        NONE,
+        OMIT
+    }
+
+    record Undefined(String name) {}
+
+    /** A range or a dictionary view, which is iterable but is not a list. */
+    record View(List<Object> items) {}
+
+    @FunctionalInterface
+    interface Callable {
+        Object call(Arguments arguments);
+    }
+
+    static final class Tuple extends AbstractList<Object> {
+        private final List<Object> items;
+
+        Tuple(List<Object> items) {
+            this.items = items;
+        }
+
+        @Override
+        public Object get(int index) {
+            return items.get(index);
+        }
+
+        @Override
+        public int size() {
+            return items.size();
+        }
+    }
+
+    /** The result of a false inline {@code if} without {@code else}. */
+    static final Object NO_ELSE = new Undefined("else");
+
+    private Py() {}
+
+    static Object defined(Object value) {
+        if (value == NO_ELSE) {
+            throw new JinjaException(JinjaErrorCode.UNDEFINED, "the inline `if` is false and has no `else`");
+        }
+        if (value instanceof Undefined(String name)) {
+            throw new JinjaException(JinjaErrorCode.UNDEFINED, "`" + name + "` is undefined");
+        }
+        return value;
+    }
+
+    static String type(Object value) {
+        return switch (defined(value)) {
+            case String _ -> "str";
+            case Long _ -> "int";
+            case Double _ -> "float";
+            case Boolean _ -> "bool";
+            case Tuple _ -> "tuple";
+            case List<?> _ -> "list";
+            case Map<?, ?> _ -> "dict";
+            case Constant constant -> constant == Constant.NONE ? "NoneType" : "omit";
+            default -> "an object";
+        };
+    }
+
+    static JinjaException expected(String what, Object value) {
+        return JinjaException.badValue("expected " + what + ", got " + type(value));
+    }
+
+    static boolean isTrue(Object value) {
+        return switch (value) {
+            case Boolean truth -> truth;
+            case Number number -> number.doubleValue() != 0;
+            case String text -> !text.isEmpty();
+            case Constant constant -> constant == Constant.OMIT;
+            default -> !items(value).isEmpty();
+        };
+    }
+
+    static String string(Object value) {
+        if (value instanceof String text) {
+            return text;
+        }
+        throw expected("a string", value);
+    }
+
+    static boolean isNumber(Object value) {
+        return value instanceof Number || value instanceof Boolean;
+    }
+
+    static Number number(Object value) {
+        if (value instanceof Boolean truth) {
+            return truth ? 1L : 0L;
+        }
+        if (value instanceof Number number) {
+            return number;
+        }
+        throw expected("a number", value);
+    }
+
+    static long integer(Object value) {
+        if (number(value) instanceof Long number) {
+            return number;
+        }
+        throw expected("an integer", value);
+    }
+
+    /** Checks a dictionary key. Floats and booleans are refused because Python equates them with integers. */
+    static Object key(Object value) {
+        if (value instanceof String || value instanceof Long || value == Constant.NONE) {
+            return value;
+        }
+        throw JinjaException.unsupported(type(value) + " as a key");
+    }
+
+    /** Returns a copy of a dictionary. */
+    static Map<Object, Object> dict(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return new LinkedHashMap<>(map);
+        }
+        throw expected("a dictionary", value);
+    }
+
+    /** Returns a copy of the items of an iterable. */
+    static List<Object> items(Object value) {
+        return switch (value) {
+            case List<?> list -> new ArrayList<>(list);
+            case View view -> new ArrayList<>(view.items());
+            case Map<?, ?> map -> new ArrayList<>(map.keySet());
+            case String text -> list(text.codePoints().mapToObj(Character::toString));
+            default -> throw expected("an iterable", value);
+        };
+    }
+
+    static List<Object> pairs(Object value) {
+        return list(dict(value).entrySet().stream().map(entry -> new Tuple(List.of(entry.getKey(), entry.getValue()))));
+    }
+
+    static List<Object> list(Stream<?> items) {
+        return new ArrayList<>(items.toList());
+    }
+
+    static boolean areEqual(Object left, Object right) {
+        if (defined(left) instanceof View || defined(right) instanceof View) {
+            throw JinjaException.unsupported("comparing a range or a dictionary view");
+        }
+        if (isNumber(left) && isNumber(right)) {
+            return compare(left, right) == 0;
+        }
+        if (left instanceof List<?> a && right instanceof List<?> b) {
+            return type(a).equals(type(b))
+                    && a.size() == b.size()
+                    && IntStream.range(0, a.size()).allMatch(i -> areEqual(a.get(i), b.get(i)));
+        }
+        if (left instanceof Map<?, ?> a && right instanceof Map<?, ?> b) {
+            return a.keySet().equals(b.keySet())
+                    && a.entrySet().stream()
+                            .allMatch(
+                                    entry -> areEqual(entry.getValue(), Objects.requireNonNull(b.get(entry.getKey()))));
+        }
+        return left.equals(right);
+    }
+
+    static int compare(Object left, Object right) {
+        if (isNumber(left) && isNumber(right)) {
+            return exact(left).compareTo(exact(right));
+        }
+        if (left instanceof String a && right instanceof String b) {
+            return Arrays.compare(a.codePoints().toArray(), b.codePoints().toArray());
+        }
+        if (left instanceof List<?> a && right instanceof List<?> b && type(a).equals(type(b))) {
+            for (int i = 0; i < Math.min(a.size(), b.size()); i++) {
+                if (!areEqual(a.get(i), b.get(i))) {
+                    return compare(a.get(i), b.get(i));
+                }
+            }
+            return Integer.compare(a.size(), b.size());
+        }
+        throw JinjaException.badValue("cannot compare " + type(left) + " with " + type(right));
+    }
+
+    static BigDecimal exact(Object value) {
+        return value instanceof Double number ? new BigDecimal(finite(number)) : BigDecimal.valueOf(integer(value));
+    }
+
+    static double finite(double number) {
+        if (!Double.isFinite(number)) {
+            throw JinjaException.unsupported("infinity or NaN");
+        }
+        return number;
+    }
+
+    static boolean contains(Object container, Object item) {
+        defined(item);
+        return switch (container) {
+            case String text -> text.contains(string(item));
+            case Map<?, ?> map -> map.containsKey(key(item));
+            default -> items(container).stream().anyMatch(other -> areEqual(other, item));
+        };
+    }
+}

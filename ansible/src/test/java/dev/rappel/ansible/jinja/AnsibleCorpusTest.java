@@ -1,0 +1,78 @@
+package dev.rappel.ansible.jinja;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Compares with the results of ansible-core 2.19 that {@code jinja/record.py} recorded. */
+final class AnsibleCorpusTest {
+    private final ObjectMapper json = new ObjectMapper();
+
+    @Test
+    void every_case_has_the_same_value_or_fails_in_both() throws IOException {
+        NameBindings variables =
+                NameBindings.of(((Value.MapValue) value(json.readTree(resource("variables.json")))).fields());
+        List<String> lines = resource("results.jsonl").lines().toList();
+        List<String> differences = new ArrayList<>();
+        for (String line : lines) {
+            JsonNode recorded = json.readTree(line);
+            JinjaTemplate.Kind kind = Arrays.stream(JinjaTemplate.Kind.values())
+                    .filter(k -> k.name().startsWith(recorded.get("kind").asText()))
+                    .findFirst()
+                    .orElseThrow();
+            Optional<EvaluationResult> result = Templates.compile(
+                            kind, recorded.get("text").asText(), new DiagnosticCollector())
+                    .flatMap(template -> template.evaluate(JinjaContext.of(variables)));
+            Optional<EvaluationResult> expected =
+                    Optional.ofNullable(recorded.get("value")).map(node -> new EvaluationResult.Known(value(node)));
+            if (!result.filter(EvaluationResult.Known.class::isInstance).equals(expected)) {
+                differences.add(line + " but was " + result + "\n");
+            }
+        }
+        assertThat(lines).hasSizeGreaterThan(500);
+        assertThat(differences).isEmpty();
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(AnsibleCorpusTest.class.getResourceAsStream("/jinja/" + name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static Value value(JsonNode node) {
+        if (node.isObject()) {
+            SequencedMap<String, Value> fields = new LinkedHashMap<>();
+            node.properties().forEach(field -> fields.put(field.getKey(), value(field.getValue())));
+            return new Value.MapValue(fields);
+        }
+        if (node.isArray()) {
+            return new Value.ListValue(IntStream.range(0, node.size())
+                    .mapToObj(i -> value(node.get(i)))
+                    .toList());
+        }
+        if (node.isNumber()) {
+            return node.isIntegralNumber() ? new Value.Int(node.asLong()) : Evaluation.export(node.asDouble());
+        }
+        if (node.isBoolean()) {
+            return new Value.Bool(node.asBoolean());
+        }
+        return node.isNull() ? new Value.Nothing() : new Value.Text(node.asText());
+    }
+}
