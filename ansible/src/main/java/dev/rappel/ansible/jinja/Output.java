@@ -26,7 +26,7 @@ final class Output {
         if (isNone(value, evaluation)) {
             return;
         }
-        if (value != Py.NO_ELSE) {
+        if (!value.equals(Py.NO_ELSE)) {
             Py.defined(value);
         }
         if (++count == 1) {
@@ -43,7 +43,7 @@ final class Output {
     }
 
     static String print(Object value, Evaluation evaluation) {
-        if (value == Py.NO_ELSE || isNone(value, evaluation)) {
+        if (value.equals(Py.NO_ELSE) || isNone(value, evaluation)) {
             return "";
         }
         return evaluation.print(isMutable(value) ? snapshot(value) : value);

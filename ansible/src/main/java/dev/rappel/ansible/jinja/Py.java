@@ -18,7 +18,11 @@ final class Py {
         OMIT
     }
 
-    record Undefined(String name) {}
+    record Undefined(String name, boolean missingElse) {
+        Undefined(String name) {
+            this(name, false);
+        }
+    }
 
     /** A range or a dictionary view, which is iterable but is not a list. */
     record View(List<Object> items) {}
@@ -47,15 +51,15 @@ final class Py {
     }
 
     /** The result of a false inline {@code if} without {@code else}. */
-    static final Object NO_ELSE = new Undefined("else");
+    static final Object NO_ELSE = new Undefined("else", true);
 
     private Py() {}
 
     static Object defined(Object value) {
-        if (value == NO_ELSE) {
+        if (value.equals(NO_ELSE)) {
             throw new JinjaException(JinjaErrorCode.UNDEFINED, "the inline `if` is false and has no `else`");
         }
-        if (value instanceof Undefined(String name)) {
+        if (value instanceof Undefined(String name, boolean _)) {
             throw new JinjaException(JinjaErrorCode.UNDEFINED, "`" + name + "` is undefined");
         }
         return value;
