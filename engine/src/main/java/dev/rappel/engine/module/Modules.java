@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
@@ -92,7 +91,38 @@ public final class Modules {
 
     /** Instantiates the module for a spec from this registry. */
     public Module<?, ?> module(ModuleSpec<?> spec) {
-        return Objects.requireNonNull(byName.get(spec.name())).maker().get();
+        ModuleRegistration own = byName.get(spec.name());
+        return (own == null ? findAnsible(spec.name()).orElseThrow().registration() : own)
+                .maker()
+                .get();
+    }
+
+    /** Looks up a module for Ansible's language by its fully qualified or short name. */
+    public Optional<AnsibleModule> findAnsible(String name) {
+        return Optional.ofNullable(InstalledAnsibleModules.BY_NAME.get(name.replace("ansible.legacy.", "")));
+    }
+
+    /** Returns the modules for Ansible's language, by fully qualified and by short name. */
+    public SortedMap<String, AnsibleModule> ansibleModules() {
+        return InstalledAnsibleModules.BY_NAME;
+    }
+
+    /** Holds the modules for Ansible's language, which native playbooks never load. */
+    private static final class InstalledAnsibleModules {
+        static final SortedMap<String, AnsibleModule> BY_NAME = load();
+
+        private static SortedMap<String, AnsibleModule> load() {
+            SortedMap<String, AnsibleModule> byName = new TreeMap<>();
+            for (AnsibleModuleSource source : ServiceLoader.load(AnsibleModuleSource.class)) {
+                for (AnsibleModule module : source.modules()) {
+                    for (String name : module.names()) {
+                        byName.put(name, module);
+                        byName.put(name.substring(name.lastIndexOf('.') + 1), module);
+                    }
+                }
+            }
+            return Collections.unmodifiableSortedMap(byName);
+        }
     }
 
     /** Maps any Ansible name of a module to its Rappel name. */

@@ -1,0 +1,58 @@
+package dev.rappel.engine.module;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A module that tasks in Ansible's language can use. Its arguments, behavior and result are those of ansible-core.
+ *
+ * <p>The result may set {@code changed} to override what its acts imply, {@code failed} and {@code msg} to fail the
+ * task unless {@code failed_when} decides otherwise, and {@code ansible_facts} to publish facts.
+ *
+ * @param names its fully qualified names, such as {@code ansible.builtin.copy}; the last part alone also selects it
+ * @param aliases maps other names of arguments to the declared ones
+ * @param source what the argument {@code src} refers to
+ */
+public record AnsibleModule(
+        List<String> names, ModuleRegistration registration, Map<String, String> aliases, Source source) {
+
+    /** The meaning of a module's {@code src} argument. */
+    public enum Source {
+        /** It is passed as written. */
+        OTHER,
+        /**
+         * Unless {@code remote_src} is true, it is a local path that is searched under {@code files/} and passed as an
+         * absolute path. The plaintext of an encrypted file is also passed, as {@code content}.
+         */
+        FILE,
+        /** It is searched under {@code templates/} and passed as an absolute path, and rendered as {@code content}. */
+        TEMPLATE
+    }
+
+    public AnsibleModule {
+        names = List.copyOf(names);
+        aliases = Map.copyOf(aliases);
+    }
+
+    /** Registers a module under its spec's name and any others. A short spec name is in {@code ansible.builtin}. */
+    public static AnsibleModule of(ModuleSpec<?> spec, Supplier<Module<?, ?>> maker, String... otherNames) {
+        String name = spec.name().contains(".") ? spec.name() : "ansible.builtin." + spec.name();
+        List<String> names =
+                Stream.concat(Stream.of(name), Stream.of(otherNames)).toList();
+        return new AnsibleModule(names, new ModuleRegistration(spec, maker), Map.of(), Source.OTHER);
+    }
+
+    public AnsibleModule withAliases(Map<String, String> others) {
+        return new AnsibleModule(names, registration, others, source);
+    }
+
+    public AnsibleModule withSource(Source meaning) {
+        return new AnsibleModule(names, registration, aliases, meaning);
+    }
+
+    public ModuleSpec<?> spec() {
+        return registration.spec();
+    }
+}
