@@ -11,14 +11,15 @@ import java.util.function.Supplier;
 
 /** The state of one evaluation. Once it has read a secret, its result is secret and its errors are masked. */
 final class Evaluation {
-    /** Aborts the evaluation at the first variable whose value is not yet known. */
-    static final class UnknownException extends RuntimeException {
+    /** Ends the evaluation at the first value that is not yet known or has failed. */
+    static final class Abort extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        final String name;
 
-        UnknownException(String name) {
+        final transient Binding result;
+
+        Abort(Binding result) {
             super(null, null, false, false);
-            this.name = name;
+            this.result = result;
         }
     }
 
@@ -55,19 +56,17 @@ final class Evaluation {
     }
 
     Object find(String name) {
-        JinjaContext.LazyMapping mapping = context.mappings().get(name);
-        if (mapping != null) {
-            return mapping;
-        }
-        Object value = find(context.variables(), name);
+        Object value = unwrap(context.variables().apply(name));
         return value instanceof Py.Undefined ? Functions.find(name, this).orElse(value) : value;
     }
 
-    static Object find(NameBindings bindings, String name) {
-        return switch (bindings.find(name)) {
-            case NameBindings.Known(Value value) -> value;
-            case NameBindings.Unknown _ -> throw new UnknownException(name);
-            case NameBindings.Absent _ -> new Py.Undefined(name);
+    static Object unwrap(Binding binding) {
+        return switch (binding) {
+            case Binding.Known(Value value) -> value;
+            case Binding.Undefined(String name) -> new Py.Undefined(name);
+            case Binding.Omitted _ -> Py.Constant.OMIT;
+            case Binding.Unknown _, Binding.Failed _ -> throw new Abort(binding);
+            case Binding.Mapping _, Binding.Sequence _ -> binding;
         };
     }
 
@@ -92,6 +91,7 @@ final class Evaluation {
 
     /** Converts an engine value to an immutable Python value, and returns any other value unchanged. */
     Object read(Object value) {
+if (value instanceof Binding lazy) { return read(unwrap(lazy.force())); }
         if (!(value instanceof Value engineValue)) {
             return value;
         }

@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.text.Diagnostic;
+
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +23,7 @@ final class ExpressionParser {
 
     private final Tokens tokens;
     private final Set<String> freeNames = new TreeSet<>();
+final List<Diagnostic> unsupported = new ArrayList<>();
     private Set<String> locals = new HashSet<>();
 
     ExpressionParser(Tokens tokens) {
@@ -335,7 +338,10 @@ final class ExpressionParser {
             try {
                 plugin = test ? Plugins.test(name.toString()) : Plugins.filter(name.toString());
             } catch (JinjaException e) {
-                throw e.at(span);
+                unsupported.add(e.toDiagnostic(span, false));
+arguments();
+result = new Expr(span, _ -> { throw JinjaException.unsupported("`" + name + "`"); });
+continue;
             }
             Function<Scope, Arguments> arguments = test && hasBareArgument() ? bareArgument() : arguments();
             result = new Expr(span, scope -> {

@@ -74,7 +74,7 @@ final class Functions {
                     .or(() -> fallback)
                     .orElse("");
         }
-        Object value = Evaluation.find(evaluation.context().variables(), name);
+        Object value = evaluation.find(name);
         return value instanceof Py.Undefined ? fallback.orElse(value) : value;
     }
 }

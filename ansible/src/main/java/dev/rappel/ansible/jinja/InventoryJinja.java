@@ -1,5 +1,8 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.List;
+import dev.rappel.engine.value.Vault;
+
 import dev.rappel.engine.inventory.InventoryTemplates;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
@@ -25,14 +28,34 @@ public final class InventoryJinja implements InventoryTemplates {
         String source = lone ? stripped : text;
         EmbeddedPosition position =
                 EmbeddedPosition.verbatim(new SourceSpan(new SourceText("inventory", source), 0, source.length()));
-        JinjaContext context =
-                new JinjaContext(variables, Map.of("hostvars", hostvars::apply), environment, _ -> Optional.empty());
+        Binding hosts = new Binding.Mapping(
+                host -> hostvars.apply(host).map(found -> mapping(name -> find(found, name))).orElse(new Binding.Undefined(host)), InventoryJinja::refuseIteration);
+        JinjaContext context = new JinjaContext(
+                name -> name.equals("hostvars") ? hosts : find(variables, name), new LocalFiles(new Vault(List.of())), environment);
         return JinjaTemplate.compile(JinjaTemplate.Kind.STRING, source, position, new DiagnosticCollector())
-                .map(template -> template.evaluate(new Evaluation(context, true))
-                        .orElse(new EvaluationResult.Known(new Value.Nothing())))
-                .flatMap(result -> result instanceof EvaluationResult.Known(Value value)
-                        ? Optional.of(lone ? value : asText(value))
-                        : Optional.empty());
+                .map(template -> template.evaluate(new Evaluation(context, true)))
+                .flatMap(result -> switch (result) {
+                    case Binding.Known(Value value) -> Optional.of(value);
+                    case Binding.Omitted _ -> Optional.of(new Value.Nothing());
+                    default -> Optional.<Value>empty();
+                })
+                .map(value -> lone ? value : asText(value));
+    }
+
+    private static Binding mapping(Function<String, Binding> entries) {
+        return new Binding.Mapping(entries, InventoryJinja::refuseIteration);
+    }
+
+    private static List<String> refuseIteration() {
+        throw JinjaException.unsupported("iterating over `hostvars` in a connection variable");
+    }
+
+    private static Binding find(NameBindings variables, String name) {
+        return switch (variables.find(name)) {
+            case NameBindings.Known(Value value) -> new Binding.Known(value);
+            case NameBindings.Unknown _ -> new Binding.Unknown(name);
+            case NameBindings.Absent _ -> new Binding.Undefined(name);
+        };
     }
 
     /** A connection variable with statements is text, even if they print one number or nothing. */

@@ -1,5 +1,8 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.List;
+import dev.rappel.engine.text.Diagnostic;
+
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EmbeddedPosition;
@@ -28,6 +31,7 @@ public final class JinjaTemplate {
     private final SourceSpan span;
     private final Function<Scope, Object> body;
     private final Set<String> names;
+    private final List<Diagnostic> unsupported;
     private final int trailingNewlines;
     private final boolean hasHeader;
 
@@ -48,6 +52,7 @@ public final class JinjaTemplate {
             tokens.expect(Token.Kind.END);
         }
         names = expressions.freeNames();
+unsupported = List.copyOf(expressions.unsupported);
     }
 
     /** Compiles the text, or reports its first error. */
@@ -66,25 +71,44 @@ public final class JinjaTemplate {
         return names;
     }
 
-    /** Evaluates the template. The result is empty if it is {@code omit}. */
-    public Optional<EvaluationResult> evaluate(JinjaContext context) {
+    /** Whether Ansible would template this string. */
+    public static boolean isTemplate(String text) {
+        return text.startsWith(Lexer.HEADER) || text.contains("{{") || text.contains("{%") || text.contains("{#");
+    }
+
+    /** Returns the filters, tests, lookups and statements that fail if an evaluation reaches them. */
+    public List<Diagnostic> unsupported() {
+        return unsupported;
+    }
+
+    /** Returns the error for an {@link Binding.Undefined} result. */
+    public Diagnostic undefined(String name) {
+        return Diagnostic.error(JinjaErrorCode.UNDEFINED, "`" + name + "` is undefined", span);
+    }
+
+    public Binding evaluate(JinjaContext context) {
         return evaluate(new Evaluation(context, false));
     }
 
-    Optional<EvaluationResult> evaluate(Evaluation evaluation) {
+    Binding evaluate(Evaluation evaluation) {
         try {
             Object result = body.apply(new Scope(evaluation));
+            if (result instanceof Py.Undefined undefined) {
+                return new Binding.Undefined(undefined.name());
+            }
             if (result == Py.Constant.OMIT && kind != Kind.CONDITION && kind != Kind.FILE) {
-                return Optional.empty();
+                return new Binding.Omitted();
+            }
+            if (result instanceof Binding lazy && kind != Kind.CONDITION && kind != Kind.FILE) {
+                return lazy;
             }
             evaluation.budget().charge(result);
             Value value = Evaluation.export(finish(evaluation.reveal(result), evaluation));
-            return Optional.of(
-                    new EvaluationResult.Known(evaluation.hasReadSecret() ? new Value.Secret(value) : value));
+            return new Binding.Known(evaluation.hasReadSecret() ? new Value.Secret(value) : value);
         } catch (JinjaException e) {
-            return Optional.of(new EvaluationResult.Failed(e.toDiagnostic(span, evaluation.hasReadSecret())));
-        } catch (Evaluation.UnknownException e) {
-            return Optional.of(new EvaluationResult.Unknown(new TreeSet<>(Set.of(e.name))));
+            return new Binding.Failed(e.toDiagnostic(span, evaluation.hasReadSecret()));
+        } catch (Evaluation.Abort e) {
+            return e.result;
         }
     }
 

@@ -39,8 +39,8 @@ final class Members {
             case List<?> list -> index(list, key);
             case Namespace namespace -> namespace.attributes.get(key);
             case Loop loop -> loop(loop, name);
-            case JinjaContext.LazyMapping mapping -> mapping.find(name).orElse(null);
-            case NameBindings bindings -> Evaluation.find(bindings, name);
+case Binding.Mapping mapping -> Evaluation.unwrap(mapping.entries().apply(name));
+case Binding.Sequence _ -> index(Py.items(evaluation.read(owner)), key);
             case Py.View _ -> throw JinjaException.unsupported("indexing a range or a dictionary view");
             default -> evaluation.read(owner) instanceof String text ? index(Py.items(text), key) : null;
         };

@@ -31,7 +31,7 @@ final class Methods {
         if (owner instanceof List || owner instanceof Value.ListValue) {
             return LIST.contains(name);
         }
-        boolean lazy = owner instanceof NameBindings || owner instanceof JinjaContext.LazyMapping;
+        boolean lazy = owner instanceof Binding.Mapping;
         return (lazy || owner instanceof Map || owner instanceof Value.MapValue) && DICT.contains(name);
     }
 

@@ -71,9 +71,6 @@ final class Plugins {
         Plugin test = find(TESTS, "test", name);
         return (input, arguments) -> {
             Object value = arguments.read(input);
-            if (value instanceof NameBindings || value instanceof JinjaContext.LazyMapping) {
-                throw JinjaException.unsupported("testing a lazy mapping");
-            }
             return arguments.finish(test.apply(value, arguments));
         };
     }

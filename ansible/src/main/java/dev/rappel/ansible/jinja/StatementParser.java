@@ -252,12 +252,8 @@ final class StatementParser {
         Expr name = expressions.expression();
         return (scope, output) -> {
             String file = Py.string(name.defined(scope));
-            JinjaTemplate template = scope.evaluation()
-                    .context()
-                    .loader()
-                    .apply(file)
-                    .orElseThrow(() -> JinjaException.badValue("template `" + file + "` not found"));
-            output.add(scope.evaluation().call(() -> template.include(scope.child())));
+throw JinjaException.unsupported("including `" + file + "`");
+            
         };
     }
 }
