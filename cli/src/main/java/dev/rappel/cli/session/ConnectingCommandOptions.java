@@ -55,6 +55,10 @@ public final class ConnectingCommandOptions {
         return verbose.length > 0;
     }
 
+    int verbosity() {
+        return verbose.length;
+    }
+
     public boolean json() {
         return json;
     }

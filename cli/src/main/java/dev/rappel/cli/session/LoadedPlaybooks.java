@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.expr.ExpressionErrorCode;
 import dev.rappel.engine.inventory.ConnectionSettingsCheck;
 import dev.rappel.engine.inventory.HostLimit;
@@ -13,6 +14,7 @@ import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.read.AnsibleSettings;
 import dev.rappel.engine.playbook.read.DocumentKind;
 import dev.rappel.engine.playbook.read.ExtraVariables;
 import dev.rappel.engine.playbook.read.PlaybookContext;
@@ -57,7 +59,18 @@ public record LoadedPlaybooks(
      * -i}.
      */
     public static LoadedPlaybooks of(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
-        return of(files, options, Optional.empty());
+        return of(files, options, false, 0);
+    }
+
+    /** Reads playbooks for a command that has {@code --become} and {@code --verbose}. */
+    static LoadedPlaybooks of(List<Path> files, PlaybookOptions options, boolean become, int verbosity)
+            throws Failure, InterruptedException {
+        return of(files, options, ansibleSettings(options, become, verbosity), Optional.empty());
+    }
+
+    private static AnsibleSettings ansibleSettings(PlaybookOptions options, boolean become, int verbosity) {
+        AnsibleSearchPaths paths = AnsibleSearchPaths.of(System.getenv());
+        return new AnsibleSettings(options.ansible(), paths.roles(), paths.collections(), become, verbosity);
     }
 
     /**
@@ -67,20 +80,28 @@ public record LoadedPlaybooks(
      */
     public static LoadedPlaybooks of(SourceText playbook, Path path, PlaybookOptions options)
             throws Failure, InterruptedException {
-        return of(List.of(), options, Optional.of(reader -> reader.read(playbook, path)));
+        return of(
+                List.of(),
+                options,
+                ansibleSettings(options, false, 0),
+                Optional.of(reader -> reader.read(playbook, path)));
     }
 
     private static LoadedPlaybooks of(
-            List<Path> files, PlaybookOptions options, Optional<Function<PlaybookReader, Playbook>> inMemory)
+            List<Path> files,
+            PlaybookOptions options,
+            AnsibleSettings ansible,
+            Optional<Function<PlaybookReader, Playbook>> inMemory)
             throws Failure, InterruptedException {
         InputOptions inputs = options.hosts().access().inputs();
         Duration scriptTimeout = inputs.scriptTimeout();
-        return inputs.vault().whileUnlocked(() -> read(files, options, scriptTimeout, inMemory));
+        return inputs.vault().whileUnlocked(() -> read(files, options, ansible, scriptTimeout, inMemory));
     }
 
     private static LoadedPlaybooks read(
             List<Path> files,
             PlaybookOptions options,
+            AnsibleSettings ansible,
             Duration scriptTimeout,
             Optional<Function<PlaybookReader, Playbook>> inMemory) {
         DiagnosticCollector problems = new DiagnosticCollector();
@@ -100,12 +121,14 @@ public record LoadedPlaybooks(
                 options.hosts().extra().stream()
                         .flatMap(e -> ExtraVariables.parse(e, problems).stream())
                         .toList(),
-                options.selection());
+                options.selection(),
+                ansible);
         List<Playbook> playbooks = new ArrayList<>();
         kinds.forEach((file, kind) -> {
             switch (kind) {
                 case PLAYBOOK ->
                     new PlaybookReader(request, problems).read(file).ifPresent(playbooks::add);
+                case ROLE -> playbooks.add(readRole(file, request, problems));
                 case VARIABLES -> VariableFile.read(file, problems);
                 case TASKS -> problems.add(taskFileError(file));
                 case INVENTORY -> {}
@@ -119,18 +142,31 @@ public record LoadedPlaybooks(
         return new LoadedPlaybooks(request, kinds, playbooks, problems);
     }
 
+    /** Reads a role as the only role of a play on all hosts. The roles next to it can be its dependencies. */
+    private static Playbook readRole(Path directory, PlaybookContext request, DiagnosticCollector problems) {
+        Path role = directory.toAbsolutePath().normalize();
+        // A JSON string is also a YAML scalar.
+        String play = "- hosts: all\n  roles:\n    - role: " + TextNode.valueOf(role.toString()) + "\n";
+        return new PlaybookReader(request.with(request.ansible().enable()), problems)
+                .read(new SourceText(directory.toString(), play), role.resolveSibling("role.yml"));
+    }
+
     /**
-     * Returns an error for each inventory or variable file passed where a playbook is required.
+     * Returns an error for each inventory, variable file or role passed where a playbook is required.
      * Such a file has no plays, so running it would appear to succeed.
      */
     List<Diagnostic> misplaced() {
         return kinds.entrySet().stream()
-                .filter(e -> e.getValue() == DocumentKind.INVENTORY || e.getValue() == DocumentKind.VARIABLES)
+                .filter(e -> e.getValue() != DocumentKind.PLAYBOOK && e.getValue() != DocumentKind.TASKS)
                 .map(e -> misplaced(e.getKey(), e.getValue()))
                 .toList();
     }
 
     private static Diagnostic misplaced(Path file, DocumentKind kind) {
+        if (kind == DocumentKind.ROLE) {
+            return Diagnostic.error(PlaybookErrorCode.UNKNOWN_KIND_OF_FILE, "`" + file + "` is a role, not a playbook")
+                    .help("list it under `roles:` in a play");
+        }
         boolean inventory = kind == DocumentKind.INVENTORY;
         return Diagnostic.error(
                         PlaybookErrorCode.UNKNOWN_KIND_OF_FILE,

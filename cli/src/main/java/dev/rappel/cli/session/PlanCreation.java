@@ -86,7 +86,7 @@ public final class PlanCreation implements AutoCloseable {
     }
 
     public Result plan(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
-        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options, become, connectionOptions.verbosity());
         if (!loaded.problems().hasErrors()) {
             loaded.misplaced().forEach(loaded.problems()::add);
         }

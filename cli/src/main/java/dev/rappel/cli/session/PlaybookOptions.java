@@ -27,6 +27,11 @@ public final class PlaybookOptions {
     @Option(names = "--skip-tags", paramLabel = "TAG,…", description = "Skip tasks with these tags.")
     private List<String> skipTags = new ArrayList<>();
 
+    @Option(
+            names = "--ansible",
+            description = "Read the playbooks as Ansible playbooks, with Jinja and Ansible's modules.")
+    private boolean ansible;
+
     /** Returns options that select all tasks on the given hosts. */
     public static PlaybookOptions of(InventoryOptions hosts) {
         PlaybookOptions options = new PlaybookOptions();
@@ -41,11 +46,16 @@ public final class PlaybookOptions {
                 of(new InventoryOptions(request.inventories(), request.extra(), request.limit(), access));
         options.tags = List.copyOf(request.tags());
         options.skipTags = List.copyOf(request.skipTags());
+        options.ansible = request.ansible();
         return options;
     }
 
     InventoryOptions hosts() {
         return hosts;
+    }
+
+    boolean ansible() {
+        return ansible;
     }
 
     TagSelection selection() {
@@ -68,7 +78,8 @@ public final class PlaybookOptions {
                 tags,
                 skipTags,
                 become,
-                hosts.access().settings());
+                hosts.access().settings(),
+                ansible);
     }
 
     /**

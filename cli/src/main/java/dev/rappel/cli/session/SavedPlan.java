@@ -46,6 +46,10 @@ public record SavedPlan(Path file, Plan plan) {
                     .why("-i, -l, -t and --skip-tags apply when the plan is created")
                     .help("rappel run " + file + ", or plan again");
         }
+        if (given.ansible() && !plan.request().ansible()) {
+            throw Failure.of(Failure.Kind.USAGE, "the plan was created without --ansible")
+                    .help("rappel run " + file + ", or plan again");
+        }
         rejectPipes();
         rejectMaskedOptions();
         List<String> extra = new ArrayList<>();
@@ -71,7 +75,8 @@ public record SavedPlan(Path file, Plan plan) {
                         request.tags(),
                         request.skipTags(),
                         request.become(),
-                        request.access()),
+                        request.access(),
+                        request.ansible()),
                 given.hosts().access());
     }
 

@@ -88,16 +88,18 @@ public final class NextCommands {
         return extra.startsWith(name + "=") && extra.indexOf('=', name.length() + 1) < 0;
     }
 
-    private List<String> arguments(String verb, List<String> playbooks, List<String> extra, boolean withTags) {
+    private List<String> arguments(String verb, List<String> playbooks, List<String> extra, boolean samePlaybooks) {
         PlanRequest next = new PlanRequest(
                 playbooks,
                 request.inventories().stream().map(this::locate).toList(),
                 request.limit(),
                 extra,
-                withTags ? request.tags() : List.of(),
-                withTags ? request.skipTags() : List.of(),
+                samePlaybooks ? request.tags() : List.of(),
+                samePlaybooks ? request.skipTags() : List.of(),
                 request.become(),
-                request.access());
+                request.access(),
+                // A playbook that a module names as the rollback is a native one.
+                samePlaybooks && request.ansible());
         return Stream.concat(Stream.of(verb), next.arguments().stream()).toList();
     }
 

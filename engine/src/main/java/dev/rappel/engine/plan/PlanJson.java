@@ -83,6 +83,9 @@ public final class PlanJson {
             list(node, "vault_ids", access.vaultIds());
         }
         access.scriptTimeout().ifPresent(timeout -> node.put("script_timeout", timeout));
+        if (request.ansible()) {
+            node.put("ansible", true);
+        }
         return node.put("become", request.become());
     }
 
@@ -225,7 +228,8 @@ public final class PlanJson {
                         optionalText(node, "user"),
                         optionalText(node, "private_key"),
                         strings(node.path("vault_ids")),
-                        optionalText(node, "script_timeout")));
+                        optionalText(node, "script_timeout")),
+                node.path("ansible").asBoolean());
     }
 
     private static Optional<String> optionalText(JsonNode node, String name) {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param skipTags {@code --skip-tags}
  * @param become {@code --become}: tasks run as root unless they specify otherwise
  * @param access the login and vault options
+ * @param ansible {@code --ansible}: the playbooks are read as Ansible playbooks
  */
 public record PlanRequest(
         List<String> playbooks,
@@ -25,7 +26,8 @@ public record PlanRequest(
         List<String> tags,
         List<String> skipTags,
         boolean become,
-        AccessSettings access) {
+        AccessSettings access,
+        boolean ansible) {
     public PlanRequest {
         playbooks = List.copyOf(playbooks);
         inventories = List.copyOf(inventories);
@@ -43,7 +45,7 @@ public record PlanRequest(
             List<String> tags,
             List<String> skipTags,
             boolean become) {
-        this(playbooks, inventories, limit, extra, tags, skipTags, become, AccessSettings.NONE);
+        this(playbooks, inventories, limit, extra, tags, skipTags, become, AccessSettings.NONE, false);
     }
 
     /** Summarizes the playbooks and inventories in one line. */
@@ -63,6 +65,9 @@ public record PlanRequest(
     /** Returns the arguments that repeat this request, unquoted. */
     public List<String> arguments() {
         List<String> arguments = new ArrayList<>(playbooks);
+        if (ansible) {
+            arguments.add("--ansible");
+        }
         inventories.forEach(i -> arguments.addAll(List.of("-i", i)));
         limit.ifPresent(l -> arguments.addAll(List.of("-l", l)));
         extra.forEach(e -> arguments.addAll(List.of("-e", e)));

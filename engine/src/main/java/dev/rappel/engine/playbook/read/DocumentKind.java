@@ -18,11 +18,23 @@ import java.util.Set;
 public enum DocumentKind {
     PLAYBOOK("playbook"),
     TASKS("list of tasks"),
+    ROLE("role"),
     INVENTORY("inventory"),
     VARIABLES("variables");
 
     private static final List<String> YAML = List.of(".yml", ".yaml", ".json");
     private static final Set<String> GROUP_WORDS = Set.of("hosts", "vars", "children");
+
+    private static final List<String> PLAY_KEYWORDS = List.of(
+            "hosts",
+            "tasks",
+            "roles",
+            "pre_tasks",
+            "post_tasks",
+            "strategy",
+            "import_playbook",
+            "ansible.builtin.import_playbook",
+            "ansible.legacy.import_playbook");
 
     private final String words;
 
@@ -36,7 +48,7 @@ public enum DocumentKind {
      */
     public static DocumentKind of(Path file) {
         if (Files.isDirectory(file)) {
-            return INVENTORY;
+            return isRole(file) ? ROLE : INVENTORY;
         }
         if (!Files.exists(file)) {
             // Any reader reports a missing file the same way.
@@ -66,6 +78,11 @@ public enum DocumentKind {
         };
     }
 
+    private static boolean isRole(Path directory) {
+        return Files.isRegularFile(directory.resolve("tasks/main.yml"))
+                || Files.isRegularFile(directory.resolve("tasks/main.yaml"));
+    }
+
     private static boolean beginsWithSection(SourceText source) {
         return source.text()
                 .lines()
@@ -84,10 +101,8 @@ public enum DocumentKind {
                 && list.items().stream()
                         .filter(YamlNode.Mapping.class::isInstance)
                         .map(YamlNode.Mapping.class::cast)
-                        .noneMatch(m -> m.entry("hosts").isPresent()
-                                || m.entry("tasks").isPresent()
-                                || m.entry("import_playbook").isPresent()
-                                || m.entry("strategy").isPresent());
+                        .noneMatch(m ->
+                                PLAY_KEYWORDS.stream().anyMatch(k -> m.entry(k).isPresent()));
         return tasks ? TASKS : PLAYBOOK;
     }
 

@@ -90,7 +90,8 @@ final class PlaybookReaderTest {
                 Optional.of(INVENTORY),
                 HostLimit.parse(limit, problems),
                 List.of(),
-                TagSelection.ALL);
+                TagSelection.ALL,
+                AnsibleSettings.NONE);
     }
 
     /** Ansible decrypts what it copies; a host would get a key that nothing can read. */
