@@ -4,16 +4,6 @@
 # $1 the manifest's name, $2 the seconds to wait, $3 the text of bridge.sh
 bridge_unit=rappel-etcd-bridge
 
-fail() {
-  echo "$1"
-  exit 1
-}
-
-now() {
-  read -r up _ < /proc/uptime
-  echo "${up%.*}"
-}
-
 # Prints a flag of the running member. $1 its name
 flag() { tr '\0' '\n' 2>/dev/null < "/proc/$pid/cmdline" | sed -n "s/^--*$1=//p" | tail -n 1; }
 

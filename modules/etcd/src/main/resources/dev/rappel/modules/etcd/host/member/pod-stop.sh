@@ -5,14 +5,6 @@
 name=$1 timeout=$2 action=$3 data=$4
 # How long the kubelet may take to react before this script takes over.
 kubelet_delay=5
-fail() {
-  echo "$1"
-  exit 1
-}
-now() {
-  read -r up _ < /proc/uptime
-  echo "${up%.*}"
-}
 # A member without data stays stopped at boot, because it might bootstrap a new cluster.
 install_boot_unit() {
   case $parking/$name$data in *[!A-Za-z0-9_./-]*) fail "cannot use $folder/$name and $data in a systemd unit" ;; esac

@@ -1,4 +1,14 @@
 # A member that a kubelet starts: find_pod tells its process, and this its manifest.
+# Prints each argument as a line, and exits.
+fail() {
+  printf '%s\n' "$@"
+  exit 1
+}
+# Prints the seconds since boot.
+now() {
+  read -r up _ < /proc/uptime
+  echo "${up%.*}"
+}
 # Prints the image that a manifest names
 image_of() { sed -n "s/^ *-* *image: *[\"']*\([^\"' ]*\).*/\1/p" "$1" | head -n 1; }
 # A new manifest is written beside the folder, and moved there when the member may stop: the kubelet obeys at once. One

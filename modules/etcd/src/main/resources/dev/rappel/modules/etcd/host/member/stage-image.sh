@@ -1,9 +1,5 @@
 # shellcheck shell=sh
 # Puts an image on the node. $1 the image, $2 its etcd version, $3 an archive with it, or empty to pull it
-fail() {
-  printf '%s\n' "$@"
-  exit 1
-}
 if ! has_image "$1"; then
   # ctr would unpack with its default snapshotter, which need not be the kubelet's.
   snapshotter=$(containerd_setting snapshotter)
