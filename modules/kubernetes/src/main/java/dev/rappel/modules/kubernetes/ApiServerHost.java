@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;

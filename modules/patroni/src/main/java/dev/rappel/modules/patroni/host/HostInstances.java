@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.nio.charset.StandardCharsets;
@@ -50,23 +51,25 @@ public record HostInstances(
     }
 
     static HostInstances parse(String output) {
+        KeywordLines lines = KeywordLines.parse(output);
         List<PatroniProcess> processes = new ArrayList<>();
         List<Unreadable> unreadable = new ArrayList<>();
         List<String> stopped = new ArrayList<>();
         Set<String> unitsWithProcess = new HashSet<>();
         Set<String> unitsWithoutProcess = new HashSet<>();
-        for (String enabled : values(output, "enabled")) {
+        for (String enabled : lines.all("enabled")) {
             String[] fields = enabled.split(" ", -1);
             (fields[1].equals("active") ? unitsWithoutProcess : stopped).add(fields[0]);
         }
-        values(output, "process").forEach(process -> unitsWithProcess.add(process.split(" ", -1)[1]));
+        lines.all("process").forEach(process -> unitsWithProcess.add(process.split(" ", -1)[1]));
         unitsWithoutProcess.removeAll(unitsWithProcess);
         stopped.removeAll(unitsWithProcess);
         // An active unit without a process of its own may have started Patroni in a container.
         Optional<String> wrapper =
                 unitsWithoutProcess.stream().findFirst().filter(_ -> unitsWithoutProcess.size() == 1);
-        for (String block : output.split("(?m)^(?=process )", -1)) {
-            for (String process : values(block, "process")) {
+        for (String text : output.split("(?m)^(?=process )", -1)) {
+            KeywordLines block = KeywordLines.parse(text);
+            for (String process : block.all("process")) {
                 String[] fields = process.split(" ", -1);
                 Optional<String> unit = fields[1].equals("-") ? wrapper : Optional.of(fields[1]);
                 try {
@@ -84,27 +87,24 @@ public record HostInstances(
             unitsWithoutProcess.forEach(unit -> unreadable.add(new Unreadable(
                     Optional.of(unit), unit + " is active, but its process is not visible", "set `become: true`")));
         }
-        return new HostInstances(processes, unreadable, stopped, Set.copyOf(values(output, "affected")));
+        return new HostInstances(processes, unreadable, stopped, Set.copyOf(lines.all("affected")));
     }
 
-    private static PatroniConfig config(String block) throws Failure {
-        List<String> denied = values(block, "unreadable");
+    private static PatroniConfig config(KeywordLines block) throws Failure {
+        List<String> denied = block.all("unreadable");
         if (!denied.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read " + denied.getFirst())
                     .help("check that the file exists, and set `become: true`");
         }
         Map<String, String> environment = new HashMap<>();
-        for (String variable : decode(String.join("", values(block, "environ"))).split("\0", -1)) {
+        for (String variable : decode(String.join("", block.all("environ"))).split("\0", -1)) {
             String[] parts = variable.split("=", 2);
             if (parts.length == 2) {
                 environment.put(parts[0], parts[1]);
             }
         }
         PatroniConfig config = PatroniConfig.parse(
-                        values(block, "file").stream()
-                                .map(HostInstances::decode)
-                                .toList(),
-                        environment)
+                        block.all("file").stream().map(HostInstances::decode).toList(), environment)
                 .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "its configuration is not valid YAML")
                         .help("fix the configuration, with which Patroni would not start"));
         if (config.apiUrl().isEmpty()) {
@@ -112,13 +112,6 @@ public record HostInstances(
                     .help("set `become: true`, so that its environment can be read");
         }
         return config;
-    }
-
-    private static List<String> values(String output, String key) {
-        return output.lines()
-                .filter(line -> line.startsWith(key + " "))
-                .map(line -> line.substring(key.length() + 1))
-                .toList();
     }
 
     private static String decode(String base64) {

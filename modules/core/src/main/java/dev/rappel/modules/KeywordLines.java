@@ -1,4 +1,4 @@
-package dev.rappel.modules.kubernetes;
+package dev.rappel.modules;
 
 import java.util.List;
 import java.util.Map;
@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The output of a script whose lines each hold a keyword, a space and a value. */
-record KeywordLines(Map<String, List<String>> values) {
-    static KeywordLines parse(String output) {
+public record KeywordLines(Map<String, List<String>> values) {
+    public static KeywordLines parse(String output) {
         return new KeywordLines(output.lines()
                 .map(line -> line.split(" ", 2))
                 .filter(fields -> fields.length == 2)
@@ -15,11 +15,11 @@ record KeywordLines(Map<String, List<String>> values) {
                         fields -> fields[0], Collectors.mapping(fields -> fields[1], Collectors.toList()))));
     }
 
-    List<String> all(String keyword) {
+    public List<String> all(String keyword) {
         return values.getOrDefault(keyword, List.of());
     }
 
-    Optional<String> first(String keyword) {
+    public Optional<String> first(String keyword) {
         return all(keyword).stream().findFirst();
     }
 }
