@@ -6,7 +6,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -35,10 +35,9 @@ record ApiServerHost(
     static final String BINARY = "kube-apiserver";
 
     /** The shell functions that find control plane processes. */
-    static final String FUNCTIONS = ScriptFactory.text(ApiServerHost.class, "processes.sh");
+    static final String FUNCTIONS = ProcessSupervisors.SCRIPT + ScriptFactory.text(ApiServerHost.class, "processes.sh");
 
-    private static final String SCRIPT =
-            DependentUnits.SCRIPT + FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
+    private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
     private static final int CLUSTER_ID_LENGTH = 16;
 
     /**
@@ -73,9 +72,7 @@ record ApiServerHost(
     /** Returns the host's API server, running or not; empty if it has none. */
     static Optional<ApiServerHost> query(HostAccess host, List<Disruption.Target> targets)
             throws Failure, InterruptedException {
-        String[] units = targets.stream()
-                .flatMap(target -> target instanceof Disruption.Unit(String name) ? Stream.of(name) : Stream.empty())
-                .toArray(String[]::new);
+        String[] units = ProcessSupervisors.unitNames(targets).toArray(String[]::new);
         ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, units));
         if (!reply.ok()) {
             throw Failure.of(

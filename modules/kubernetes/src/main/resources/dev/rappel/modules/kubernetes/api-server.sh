@@ -39,7 +39,4 @@ processes etcd | while read -r etcd supervisor; do
     awk '{ sub(/:[0-9]+$/, "", $4); gsub(/[][]/, "", $4); sub(/^::ffff:/, "", $4); print "peer " $4 }'
 done | sort -u
 ip -o address 2>/dev/null | awk '{ sub(/\/.*/, "", $4); print "address " $4 }'
-for unit; do
-  id=$(systemctl show -p Id -- "$unit" 2>/dev/null)
-  for affected in "${id#Id=}" $(requiring "${id#Id=}"); do echo "affected $affected"; done
-done
+print_affected "$@"

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # find_supervisor sets supervisor
 # Finds the processes of the control plane. Needs no privileges.
 
 # Prints "PID SUPERVISOR" for each process of binary $1. SUPERVISOR is a systemd unit, "pod" for a static pod, or
@@ -6,20 +6,14 @@
 processes() {
   # The kernel keeps 15 characters of a name.
   grep -lsxF -- "$(printf %.15s "$1")" /proc/[0-9]*/comm | while read -r comm; do
-    pid=${comm%/comm} supervisor=other
-    while IFS= read -r line; do
-      case $line in
-      *kubepods*pod*)
-        # A static pod's UID is a hash without dashes.
-        uid=${line##*pod} uid=${uid%%[!0-9a-f]*}
-        if [ ${#uid} = 32 ]; then supervisor=pod; else supervisor=; fi
-        break
-        ;;
-      */user@*.service/*) break ;;
-      *.service*) supervisor=${line%.service*}.service supervisor=${supervisor##*/} ;;
-      esac
-    done 2>/dev/null < "$pid/cgroup"
-    [ -z "$supervisor" ] || echo "${pid##*/} $supervisor"
+    pid=${comm%/comm}
+    pid=${pid##*/}
+    find_supervisor "$pid"
+    case $supervisor in
+    workload) ;;
+    docker | podman) echo "$pid other" ;;
+    *) echo "$pid $supervisor" ;;
+    esac
   done
 }
 

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param affectedUnits the units that stop when the target units stop
  */
 record HostMembers(List<Member> members, Set<String> affectedUnits) {
-    private static final String SCRIPT = DependentUnits.SCRIPT + ScriptFactory.text(HostMembers.class, "members.sh");
+    private static final String SCRIPT =
+            ProcessSupervisors.SCRIPT + ScriptFactory.text(HostMembers.class, "members.sh");
 
     /** How a member is supervised. */
     enum Kind {
@@ -53,8 +54,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
 
     static HostMembers query(HostAccess host, String configuredUnit, List<Disruption.Target> targets)
             throws Failure, InterruptedException {
-        Stream<String> units = targets.stream()
-                .flatMap(target -> target instanceof Disruption.Unit(String name) ? Stream.of(name) : Stream.empty());
+        Stream<String> units = ProcessSupervisors.unitNames(targets);
         ScriptResult reply = host.run(ScriptFactory.reading(
                 SCRIPT, Stream.concat(Stream.of(configuredUnit), units).toArray(String[]::new)));
         if (!reply.ok()) {

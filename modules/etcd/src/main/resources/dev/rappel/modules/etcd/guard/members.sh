@@ -1,5 +1,5 @@
-# shellcheck shell=sh
-# Lists the etcd members of this host. Needs no privileges; `requiring` is defined before it.
+# shellcheck shell=sh disable=SC2154 # find_supervisor sets supervisor
+# Lists the etcd members of this host. Needs no privileges; supervisors.sh is loaded before it.
 # $1: the configured unit; $2…: units that are about to be interrupted.
 # Output:
 #   member KIND UNIT STATE PIDS
@@ -20,23 +20,9 @@ for p in /proc/[0-9]*; do
   docker | docker-compose | podman) client=yes ;;
   *) continue ;;
   esac
-  where=other
-  while IFS= read -r line; do
-    case $line in
-    *kubepods*pod*)
-      # A static pod's UID is a hash without dashes. Any other pod is a workload of the cluster.
-      uid=${line##*pod}
-      uid=${uid%%[!0-9a-f]*}
-      if [ ${#uid} = 32 ]; then where=pod; else where=; fi
-      break
-      ;;
-    */user@*.service/*) break ;;
-    *.service*) where=${line%.service*}.service ;;
-    */docker/* | */docker-*.scope*) [ "$where" != other ] || where=docker ;;
-    */libpod-*) [ "$where" != other ] || where=podman ;;
-    esac
-  done <"$p/cgroup"
-  where=${where##*/}
+  find_supervisor "${p##*/}"
+  where=$supervisor
+  [ "$where" != workload ] || continue
   if [ -n "$client" ]; then
     container_clients="$container_clients$where "
     continue
@@ -151,10 +137,9 @@ case $nl$servers$proxies in
 esac
 
 [ -n "$found" ] || exit 0
-for unit; do
-  show "$unit"
-  for affected in "$id" $(requiring "$id"); do
-    echo "affected $affected"
-    case " $container_units " in *" $affected "*) [ -z "$container" ] || echo "affected $container" ;; esac
-  done
+affected=$(print_affected "$@")
+printf '%s\n' "$affected"
+[ -n "$container" ] || exit 0
+for unit in $container_units; do
+  case $nl$affected$nl in *"${nl}affected $unit$nl"*) echo "affected $container" ;; esac
 done

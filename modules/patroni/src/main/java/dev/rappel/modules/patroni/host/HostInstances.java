@@ -6,7 +6,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The Patroni instances of one host, as reported by {@code discover.sh}.
@@ -30,7 +29,8 @@ public record HostInstances(
         List<Unreadable> unreadable,
         List<String> stoppedUnits,
         Set<String> affectedUnits) {
-    private static final String SCRIPT = DependentUnits.SCRIPT + ScriptFactory.text(HostInstances.class, "discover.sh");
+    private static final String SCRIPT =
+            ProcessSupervisors.SCRIPT + ScriptFactory.text(HostInstances.class, "discover.sh");
 
     /** A running instance whose configuration is unknown. */
     public record Unreadable(Optional<String> unit, String why, String help) {}
@@ -38,9 +38,7 @@ public record HostInstances(
     /** Queries a host in one round trip. */
     public static HostInstances query(HostAccess host, List<Disruption.Target> targets)
             throws Failure, InterruptedException {
-        String[] units = targets.stream()
-                .flatMap(target -> target instanceof Disruption.Unit(String name) ? Stream.of(name) : Stream.empty())
-                .toArray(String[]::new);
+        String[] units = ProcessSupervisors.unitNames(targets).toArray(String[]::new);
         ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, units));
         if (!reply.ok()) {
             // Its standard output may contain passwords.

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Lists the Patroni processes of this host; `requiring` is defined before it. $@: units that are about to be interrupted.
+# Lists the Patroni processes of this host; supervisors.sh is loaded before it.
+# $@: units that are about to be interrupted.
 # Output:
 #   process PID UNIT   UNIT is - outside a system service. The next three kinds of line describe this process.
 #   environ BASE64     its PATRONI_ variables
@@ -27,17 +28,6 @@ X
   case $config$rest in -* | *--validate-config) return 1 ;; esac
 }
 
-unit_of() {
-  unit=-
-  while IFS= read -r line; do
-    case $line in
-    */user@*.service/*) break ;;
-    *.service*) unit=${line%.service*}.service ;;
-    esac
-  done <"/proc/$1/cgroup"
-  echo "${unit##*/}"
-}
-
 print_file() {
   if [ -r "$1" ]; then echo "file $(encode <"$1")"; else echo "unreadable $config"; fi
 }
@@ -60,7 +50,8 @@ for cmdline in $(grep -l patroni /proc/[0-9]*/cmdline 2>/dev/null); do
   pid=${cmdline#/proc/} pid=${pid%/*}
   is_patroni "$pid" || continue
   found=yes
-  echo "process $pid $(unit_of "$pid")"
+  find_supervisor "$pid"
+  echo "process $pid ${cgroup_service:--}"
   echo "environ $(tr '\n\0' '\0\n' <"/proc/$pid/environ" | grep -a ^PATRONI_ | tr '\n\0' '\0\n' | encode)"
   [ -z "$config" ] || print_config "$pid"
 done 2>/dev/null
@@ -78,7 +69,4 @@ for link in /etc/systemd/system/*.wants/patroni.service /etc/systemd/system/*.wa
 done
 
 [ -n "$found" ] || exit 0
-for unit; do
-  id=$(systemctl show -p Id -- "$unit" 2>/dev/null)
-  for affected in "${id#Id=}" $(requiring "${id#Id=}" 2>/dev/null); do echo "affected $affected"; done
-done
+print_affected "$@"
