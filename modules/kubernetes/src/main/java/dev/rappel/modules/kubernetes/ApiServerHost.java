@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,8 +35,8 @@ record ApiServerHost(
         Set<String> affectedUnits) {
     static final String BINARY = "kube-apiserver";
 
-    /** The shell functions that find control plane processes. */
-    static final String FUNCTIONS = ProcessSupervisors.SCRIPT + ScriptFactory.text(ApiServerHost.class, "processes.sh");
+    /** The shell functions that find control plane processes and their manifests. */
+    static final String FUNCTIONS = ProcessFinder.SCRIPT + ScriptFactory.text(ApiServerHost.class, "manifest.sh");
 
     private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
     private static final int CLUSTER_ID_LENGTH = 16;

@@ -7,7 +7,7 @@ pid=${process% *}
 shift
 echo "pid $pid"
 echo "supervisor ${process#* }"
-started=$(awk -v now="$(date +%s.%N)" -v age="$(age_of "$pid")" 'BEGIN { printf "%.2f", now - age }')
+started=$(start_of "$pid")
 for file in "$(flags_of "$pid" | sed -n 's/^etcd-cafile=//p' | tail -n 1)" "$@"; do
   [ -n "$file" ] || continue
   file=$(readlink -m -- "$file")

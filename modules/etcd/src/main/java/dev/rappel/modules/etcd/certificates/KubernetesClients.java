@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.ProcessFinder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +26,12 @@ record KubernetesClients(Map<String, String> apiServerFlags) {
     /** The prefixes of the clients' {@code cert-file} and {@code key-file} options. */
     static final List<String> PREFIXES = List.of(API_SERVER, HEALTH_CHECK);
 
+    private static final String SCRIPT =
+            ProcessFinder.SCRIPT + ScriptFactory.text(KubernetesClients.class, "api-server.sh");
+
     static KubernetesClients on(HostAccess host) throws Failure, InterruptedException {
         return new KubernetesClients(ScriptFactory.parseOutput(
-                host.run(ScriptFactory.reading(ScriptFactory.text(KubernetesClients.class, "api-server.sh"))),
-                "cannot read the API server's flags"));
+                host.run(ScriptFactory.reading(SCRIPT)), "cannot read the API server's flags"));
     }
 
     /**

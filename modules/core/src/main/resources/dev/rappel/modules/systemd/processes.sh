@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154 # find_supervisor sets supervisor
-# Finds the processes of the control plane. Needs no privileges.
+# Finds and describes processes. Needs no privileges; supervisors.sh is loaded before it.
 
 # Prints "PID SUPERVISOR" for each process of binary $1. SUPERVISOR is a systemd unit, "pod" for a static pod, or
 # "other". Processes in ordinary pods are workloads of the cluster, and are omitted.
@@ -17,20 +17,6 @@ processes() {
   done
 }
 
-# Prints the static pod manifest that runs binary $1. If the manifests are unreadable, it goes by their names.
-manifest_of() {
-  directory=$(sed -n "s/^staticPodPath: *[\"']*\([^\"' ]*\).*/\1/p" /var/lib/kubelet/config.yaml 2>/dev/null)
-  for file in "${directory:-/etc/kubernetes/manifests}"/*; do
-    if [ -r "$file" ]; then
-      grep -qsE "^ *- +[\"']?(/[^ \"']*/)?$1[\"']?[[:space:]]*\$" "$file" || continue
-    else
-      [ "${file##*/}" = "$1.yaml" ] || continue
-    fi
-    echo "$file"
-    return
-  done
-}
-
 # Prints the command line of process $1, with one NAME=VALUE per flag.
 flags_of() {
   tr '\0' '\n' < "/proc/$1/cmdline" |
@@ -42,3 +28,6 @@ age_of() {
   sed 's/.*) //' "/proc/$1/stat" |
     awk -v ticks="$(getconf CLK_TCK)" -v up="$(cut -d ' ' -f 1 /proc/uptime)" '{ printf "%.2f\n", up - $20 / ticks }'
 }
+
+# Prints when process $1 started, in seconds since the epoch.
+start_of() { awk -v now="$(date +%s.%N)" -v age="$(age_of "$1")" 'BEGIN { printf "%.2f\n", now - age }'; }

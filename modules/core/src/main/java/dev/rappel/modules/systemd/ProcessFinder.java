@@ -1,0 +1,15 @@
+package dev.rappel.modules.systemd;
+
+import dev.rappel.modules.ScriptFactory;
+
+/** Finds the processes of a binary, with their supervisors, flags and start times. */
+public final class ProcessFinder {
+    /**
+     * Defines the shell functions {@code processes BINARY}, {@code flags_of PID}, {@code age_of PID} and {@code
+     * start_of PID}, and those of {@link ProcessSupervisors}.
+     */
+    public static final String SCRIPT =
+            ProcessSupervisors.SCRIPT + ScriptFactory.text(ProcessFinder.class, "processes.sh");
+
+    private ProcessFinder() {}
+}
