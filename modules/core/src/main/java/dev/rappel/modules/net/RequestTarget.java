@@ -64,8 +64,23 @@ public record RequestTarget(URI uri, boolean tls, String host, int port, String 
                 (path.isEmpty() ? "/" : path) + query);
     }
 
+    /**
+     * Returns the target for a path on a server.
+     *
+     * @param host a host name or IP address, without brackets
+     * @param path starts with a slash, and is already percent-encoded
+     */
+    public static RequestTarget of(boolean tls, String host, int port, String path) {
+        URI uri = URI.create((tls ? "https://" : "http://") + authority(tls, host, port) + path);
+        return new RequestTarget(uri, tls, host, port, path);
+    }
+
     /** The value of the Host header. */
-    String authority() {
+    public String authority() {
+        return authority(tls, host, port);
+    }
+
+    private static String authority(boolean tls, String host, int port) {
         String name = host.contains(":") ? "[" + host + "]" : host;
         return port == (tls ? 443 : 80) ? name : name + ":" + port;
     }

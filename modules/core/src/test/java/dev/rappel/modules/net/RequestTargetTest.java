@@ -18,6 +18,14 @@ class RequestTargetTest {
     }
 
     @Test
+    void a_target_built_from_parts_equals_its_parsed_url() {
+        assertThat(RequestTarget.of(true, "fd00::1", 6443, "/readyz"))
+                .isEqualTo(RequestTarget.of("https://[fd00::1]:6443/readyz"));
+        assertThat(RequestTarget.of(false, "app_db_1", 80, "/a?b=1"))
+                .isEqualTo(RequestTarget.of("http://app_db_1/a?b=1"));
+    }
+
+    @Test
     void an_address_stands_in_brackets_and_is_asked_without() {
         RequestTarget target = RequestTarget.of("https://[fd00::1]/");
         assertThat(target.host()).isEqualTo("fd00::1");

@@ -40,6 +40,7 @@ record ApiServerHost(
 
     private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
     private static final int CLUSTER_ID_LENGTH = 16;
+    private static final int DEFAULT_PORT = 6443;
 
     /**
      * A process of the control plane.
@@ -133,6 +134,12 @@ record ApiServerHost(
     /** Whether the two may belong to the same cluster. */
     boolean mayShareClusterWith(ApiServerHost other) {
         return clusterId.isEmpty() || other.clusterId.isEmpty() || clusterId.equals(other.clusterId);
+    }
+
+    /** Returns the port on which the API server listens. */
+    int port() {
+        String port = flags.getOrDefault("secure-port", "");
+        return port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : DEFAULT_PORT;
     }
 
     /** Returns the address at which the host reaches its own API server. */

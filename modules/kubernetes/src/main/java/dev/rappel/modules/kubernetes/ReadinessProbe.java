@@ -86,9 +86,7 @@ record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String a
     }
 
     private Readiness check(HostHttpClient.Tls tls) throws InterruptedException {
-        String host = address.contains(":") ? "[" + address + "]" : address;
-        RequestTarget target = RequestTarget.of(
-                "https://" + host + ":" + local.flags().getOrDefault("secure-port", "6443") + "/readyz");
+        RequestTarget target = RequestTarget.of(true, address, local.port(), "/readyz");
         try {
             var reply = new HostHttpClient(via, tls).send(target, HostHttpClient.Request.GET, TIMEOUT);
             if (reply.status() == 200) {

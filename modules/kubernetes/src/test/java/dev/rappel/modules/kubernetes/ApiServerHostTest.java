@@ -39,6 +39,7 @@ final class ApiServerHostTest {
         assertThat(isAffectedBy(new Disruption.Unit("kubelet"))).isFalse();
         ApiServerHost found = ApiServerHost.query(node, List.of()).orElseThrow();
         assertThat(found.flags()).containsOnlyKeys("etcd-servers");
+        assertThat(found.port()).isEqualTo(6443);
         assertThat(found.etcdPeers()).containsExactly("10.0.0.2", "fd00::3");
         assertThat(found.hasStartedWithin(Duration.ofSeconds(101))).isTrue();
         assertThat(found.hasStartedWithin(Duration.ofSeconds(99))).isFalse();
@@ -73,6 +74,6 @@ final class ApiServerHostTest {
         node.manifest("api.yaml", "  - command:\n    - kube-apiserver\n    - --secure-port=7443\n");
         ApiServerHost found = ApiServerHost.query(node, List.of()).orElseThrow();
         assertThat(found.server().age()).isEmpty();
-        assertThat(found.flags()).containsEntry("secure-port", "7443");
+        assertThat(found.port()).isEqualTo(7443);
     }
 }

@@ -76,10 +76,9 @@ final class PeerProbe {
     /** Returns the body of the response to a GET request; empty unless the status is 200. */
     static Optional<String> get(HostAccess from, Endpoint.Url url, TlsSettings tls, String path)
             throws Failure, InterruptedException {
-        RequestTarget target =
-                RequestTarget.of((url.tls() ? "https://" : "http://") + hostHeader(url) + ":" + url.port() + path);
         try {
-            HttpReply reply = new HostHttpClient(from, () -> tls).send(target, HostHttpClient.Request.GET, TIMEOUT);
+            HttpReply reply =
+                    new HostHttpClient(from, () -> tls).send(target(url, path), HostHttpClient.Request.GET, TIMEOUT);
             return reply.status() == 200 ? Optional.of(reply.text()) : Optional.empty();
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
@@ -91,8 +90,8 @@ final class PeerProbe {
         }
     }
 
-    private static String hostHeader(Endpoint.Url url) {
-        return url.host().contains(":") ? "[" + url.host() + "]" : url.host();
+    private static RequestTarget target(Endpoint.Url url, String path) {
+        return RequestTarget.of(url.tls(), url.host(), url.port(), path);
     }
 
     private static Result overTls(ByteChannel raw, Endpoint.Url url, TlsSettings tls) {
@@ -114,7 +113,9 @@ final class PeerProbe {
      * place of the response, and must be read even if the write fails, which {@link HostHttpClient} does not do.
      */
     private static Result request(ByteChannel channel, Endpoint.Url url, Result ifClosed) {
-        String request = "GET /version HTTP/1.1\r\nHost: " + hostHeader(url) + "\r\nConnection: close\r\n\r\n";
+        RequestTarget target = target(url, "/version");
+        String request =
+                "GET " + target.path() + " HTTP/1.1\r\nHost: " + target.authority() + "\r\nConnection: close\r\n\r\n";
         try {
             channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.ISO_8859_1)));
         } catch (IOException closed) {
