@@ -36,12 +36,13 @@ public final class ChannelTimeout {
             throw new IllegalStateException(e.getCause() == null ? e : e.getCause());
         } finally {
             // Closing the channel unblocks a read, but does not stop a computation.
-            close(channel);
+            closeQuietly(channel);
             thread.interrupt();
         }
     }
 
-    private static void close(ByteChannel channel) {
+    /** Closes a channel whose I/O is complete, ignoring errors. */
+    public static void closeQuietly(ByteChannel channel) {
         try {
             channel.close();
         } catch (IOException closedByPeer) {

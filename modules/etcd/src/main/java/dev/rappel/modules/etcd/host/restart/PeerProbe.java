@@ -5,6 +5,7 @@ import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.net.ChannelTimeout;
 import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.net.RequestTarget;
@@ -15,7 +16,6 @@ import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 
 /** Opens a new connection to a peer URL and requests {@code /version}, as etcd's members do. */
@@ -62,14 +62,14 @@ final class PeerProbe {
             }
             return new NoAnswer(failure.is(PortReason.CONNECTION_REFUSED) ? "connection refused" : failure.why());
         }
-        AtomicBoolean timedOut = new AtomicBoolean();
-        Thread watchdog = Thread.ofVirtual().start(() -> closeAfterTimeout(raw, timedOut));
         try {
-            Result result = url.tls() ? overTls(raw, url, tls) : request(raw, url, new NoAnswer("connection closed"));
-            return timedOut.get() ? new NoAnswer("no answer within " + DurationText.print(TIMEOUT)) : result;
-        } finally {
-            watchdog.interrupt();
-            close(raw);
+            return ChannelTimeout.call(
+                    raw,
+                    TIMEOUT,
+                    () -> url.tls() ? overTls(raw, url, tls) : request(raw, url, new NoAnswer("connection closed")));
+        } catch (IOException timedOut) {
+            // Every other I/O error is returned as a result.
+            return new NoAnswer("no answer within " + DurationText.print(TIMEOUT));
         }
     }
 
@@ -104,7 +104,7 @@ final class PeerProbe {
             return new NoAnswer("connection closed during the TLS handshake");
         }
         Result result = request(channel, url, new Refused(CLOSED));
-        close(channel);
+        ChannelTimeout.closeQuietly(channel);
         return result;
     }
 
@@ -142,23 +142,5 @@ final class PeerProbe {
         return PeerHandshake.refusalIn(error)
                 .<Result>map(Refused::new)
                 .orElseGet(() -> new NoAnswer("TLS handshake failed: " + error.getMessage()));
-    }
-
-    private static void closeAfterTimeout(ByteChannel raw, AtomicBoolean timedOut) {
-        try {
-            Thread.sleep(TIMEOUT);
-            timedOut.set(true);
-            close(raw);
-        } catch (InterruptedException answered) {
-            // The probe has ended.
-        }
-    }
-
-    private static void close(ByteChannel channel) {
-        try {
-            channel.close();
-        } catch (IOException alreadyClosed) {
-            // The result is known by now.
-        }
     }
 }
