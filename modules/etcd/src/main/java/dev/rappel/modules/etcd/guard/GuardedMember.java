@@ -92,9 +92,7 @@ record GuardedMember(
                     state.answered().stream()
                             .map(answered -> answered.status().cluster())
                             .findFirst(),
-                    member.kind() == HostMembers.Kind.OTHER
-                            ? Optional.empty()
-                            : Optional.of(new CrashLoopWatch(member.unit(), member.kind() == HostMembers.Kind.POD)),
+                    member.supervisor().map(supervisor -> new CrashLoopWatch(member.unit(), supervisor)),
                     new AtomicReference<>());
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +46,14 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
     record Member(Kind kind, String unit, State state, List<String> pids) {
         boolean hasProcess() {
             return !pids.isEmpty();
+        }
+
+        Optional<Supervisor> supervisor() {
+            return switch (kind) {
+                case UNIT -> Optional.of(Supervisor.UNIT);
+                case POD -> Optional.of(Supervisor.POD);
+                case OTHER -> Optional.empty();
+            };
         }
 
         boolean isRunning() {

@@ -73,9 +73,6 @@ public record DiscoveredMember(
     /** Synthetic property: where to install etcdutl, if the host has none. */
     public static final String MISSING_ETCDUTL = "missing_etcdutl";
 
-    private static final Supervisor UNIT = new SystemdUnit();
-    private static final Supervisor POD = new StaticPod();
-
     /** The purpose of a file for the member. */
     public enum Role {
         UNIT,
@@ -244,7 +241,7 @@ public record DiscoveredMember(
     }
 
     public Supervisor supervisor() {
-        return isPod() ? POD : UNIT;
+        return isPod() ? Supervisor.POD : Supervisor.UNIT;
     }
 
     /** Whether the member is a static pod. */

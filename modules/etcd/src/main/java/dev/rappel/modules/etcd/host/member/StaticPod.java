@@ -1,8 +1,14 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import java.time.Duration;
 import java.util.List;
@@ -102,6 +108,26 @@ public final class StaticPod implements Supervisor {
     @Override
     public Step watch(String name) {
         return MemberScripts.pod("pod-served.sh", MARGIN);
+    }
+
+    @Override
+    public Script crashQuery(String name) {
+        return ScriptFactory.reading(MemberScripts.withPodFunctions("pod-crashed.sh"));
+    }
+
+    /** A pod's first ended container may be the one from before the reboot. */
+    @Override
+    public int staleCrashes() {
+        return 1;
+    }
+
+    @Override
+    public Failure crashFailure(HostAccess host, String name, String start, String why)
+            throws Failure, InterruptedException {
+        String lines = host.run(ScriptFactory.reading("tail -n 200 -- \"$1\" | cut -d ' ' -f 4-", start))
+                .out();
+        return JournalExplainer.failure(
+                host.name(), "etcd", log(name), new ScriptResult(1, "why " + why + "\n" + lines, ""));
     }
 
     @Override

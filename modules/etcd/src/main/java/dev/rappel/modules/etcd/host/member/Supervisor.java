@@ -1,8 +1,11 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +14,9 @@ import java.util.Optional;
  * this interface, so they need not know which one it is.
  */
 public sealed interface Supervisor permits SystemdUnit, StaticPod {
+    Supervisor UNIT = new SystemdUnit();
+    Supervisor POD = new StaticPod();
+
     /** Returns why this supervisor cannot manage the member now. */
     Optional<HostProblem> refusal(DiscoveredMember member);
 
@@ -40,6 +46,22 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod {
      * @param name the member's {@link DiscoveredMember#unit}
      */
     Step watch(String name);
+
+    /**
+     * Returns a script that prints {@code failed} if the member will not be restarted, and {@code restarting START} if
+     * it has crashed and waits for its restart. START identifies the start that crashed.
+     */
+    Script crashQuery(String name);
+
+    /** Returns how many of the crashes that {@link #crashQuery} reports may date from before a reboot. */
+    int staleCrashes();
+
+    /**
+     * Returns the failure of a member that has crashed, with its log.
+     *
+     * @param start as printed by {@link #crashQuery}; empty if it printed none
+     */
+    Failure crashFailure(HostAccess host, String name, String start, String why) throws Failure, InterruptedException;
 
     /** Returns the command that shows the member's log. */
     String log(String name);

@@ -1,11 +1,16 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.List;
@@ -78,6 +83,25 @@ public final class SystemdUnit implements Supervisor {
     @Override
     public Step watch(String name) {
         return MemberScripts.run("served.sh", MARGIN, name);
+    }
+
+    @Override
+    public Script crashQuery(String name) {
+        return ScriptFactory.reading(MemberDiscovery.text("crashed.sh"), name);
+    }
+
+    @Override
+    public int staleCrashes() {
+        return 0;
+    }
+
+    @Override
+    public Failure crashFailure(HostAccess host, String name, String start, String why)
+            throws Failure, InterruptedException {
+        String lines = host.run(ScriptFactory.reading("journalctl -q -o cat --no-pager -n 200 -u \"$1\"", name))
+                .out();
+        return JournalExplainer.failure(
+                host.name(), name, log(name), new ScriptResult(1, "why " + why + "\n" + lines, ""));
     }
 
     @Override

@@ -37,7 +37,6 @@ import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.RollbackCompatibilityCheck;
-import dev.rappel.modules.etcd.host.member.StaticPod;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
@@ -303,7 +302,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             HostAccess host, ModuleCall<MemberRestartArguments> call, Act act, Predicate<MemberAlarm> known)
             throws Failure, InterruptedException {
         CrashLoopWatch crashes = new CrashLoopWatch(
-                call.args().access().unit(), PlannedMemberStart.of(act).supervisor() instanceof StaticPod);
+                call.args().access().unit(), PlannedMemberStart.of(act).supervisor());
         awaitServing(host, act, call.args(), () -> crashes.check(host));
         requireNoNewAlarm(host, call, known);
     }

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.UnitHere;
+import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class CrashLoopWatchTest {
     private static final String JOURNAL = "journalctl() { echo 'panic: no such device'; }";
-    private final CrashLoopWatch watch = new CrashLoopWatch("etcd", false);
+    private final CrashLoopWatch watch = new CrashLoopWatch("etcd", Supervisor.UNIT);
 
     @Test
     void the_third_crash_is_reported_with_the_log(@TempDir Path directory) throws Exception {
@@ -72,7 +73,7 @@ final class CrashLoopWatchTest {
         Files.writeString(
                 directory.resolve("etcd.yaml"),
                 "metadata:\n  namespace: kube-system\nspec:\n  containers:\n  - command:\n    - etcd\n");
-        CrashLoopWatch pod = new CrashLoopWatch("etcd", true);
+        CrashLoopWatch pod = new CrashLoopWatch("etcd", Supervisor.POD);
         Path logs = Files.createDirectories(directory.resolve("kube-system_etcd-node_0a/etcd"));
         for (int start : List.of(7, 7, 8, 9)) { // 7 ended with the reboot
             writeLog(logs, start);
