@@ -7,7 +7,6 @@ import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.RequestTarget;
-import dev.rappel.modules.tls.PemReader;
 import dev.rappel.modules.tls.TlsSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,13 +22,16 @@ import java.util.function.Predicate;
  * @param via the host that sends the request
  * @param local the API server of {@code via}, which provides the port and a client certificate
  */
-record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String address) {
+record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String address, ProbeTls tls) {
     /** Longer than the 2 s after which the server gives up its own check of etcd. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final long MAX_FILE_BYTES = 1 << 20;
     private static final Set<Integer> REJECTED = Set.of(401, 403);
+
+    ReadinessProbe(String name, HostAccess via, ApiServerHost local, String address) {
+        this(name, via, local, address, new ProbeTls(via, local.flags()));
+    }
 
     /** Returns the probe of a host's own API server. */
     static ReadinessProbe of(HostAccess host, ApiServerHost server) {
@@ -38,7 +40,7 @@ record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String a
 
     /** Sends the request anonymously, and again with the API server's own client certificate if that is rejected. */
     Readiness check() throws InterruptedException {
-        Readiness anonymous = check(() -> TlsSettings.of(List.of(), List.of(), Optional.empty(), false));
+        Readiness anonymous = check(tls::anonymous);
         return anonymous.state() == Readiness.State.UNKNOWN
                 ? checkWithCertificate().orElse(anonymous)
                 : anonymous;
@@ -65,30 +67,21 @@ record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String a
     }
 
     private Optional<Readiness> checkWithCertificate() throws InterruptedException {
-        TlsSettings tls;
-        try {
-            tls = TlsSettings.of(
-                    List.of(),
-                    read("kubelet-client-certificate").certificates(),
-                    Optional.of(read("kubelet-client-key").privateKey()),
-                    false);
-        } catch (Failure unreadable) {
+        Optional<TlsSettings> settings = tls.withCertificate();
+        if (settings.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(check(() -> tls));
+        Readiness readiness = check(settings::get);
+        if (readiness.state() == Readiness.State.UNKNOWN) {
+            tls.discardCertificate();
+        }
+        return Optional.of(readiness);
     }
 
-    private PemReader read(String flag) throws Failure, InterruptedException {
-        String path = local.flags().get(flag);
-        return new PemReader(
-                flag,
-                path == null ? new byte[0] : via.read(path, MAX_FILE_BYTES).orElseGet(() -> new byte[0]));
-    }
-
-    private Readiness check(HostHttpClient.Tls tls) throws InterruptedException {
+    private Readiness check(HostHttpClient.Tls settings) throws InterruptedException {
         RequestTarget target = RequestTarget.of(true, address, local.port(), "/readyz");
         try {
-            var reply = new HostHttpClient(via, tls).send(target, HostHttpClient.Request.GET, TIMEOUT);
+            var reply = new HostHttpClient(via, settings).send(target, HostHttpClient.Request.GET, TIMEOUT);
             if (reply.status() == 200) {
                 return Readiness.READY;
             }
