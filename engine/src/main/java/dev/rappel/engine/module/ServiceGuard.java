@@ -12,13 +12,20 @@ public interface ServiceGuard {
     String service();
 
     /**
-     * Returns the members of this service that go down with the targets, omitting those that are
-     * already down or whose cluster is down. Called for every disruption on every host, so it
-     * should cost one round trip if the service is absent.
+     * Returns a read-only script that detects this service on a host. The scripts of all guards are sent in one round
+     * trip, for every disruption on every host.
+     */
+    Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) throws Failure;
+
+    /**
+     * Returns the members of this service that go down with the targets, omitting those that are already down or whose
+     * cluster is down. It should not query the host if no member is affected.
      *
+     * @param detected the result of {@link #detection}, which may have failed
      * @throws Failure if this cannot be determined; the disruption is then refused
      */
-    List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+    List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException;
 
     /**

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.playbook.model.Play;
@@ -83,8 +84,13 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
             return List.of();
         }
         List<AffectedMember> found = new ArrayList<>();
+        List<Script> scripts = new ArrayList<>();
         for (ServiceGuard guard : guards) {
-            for (ServiceMember member : guard.affectedMembers(host, targets, settings)) {
+            scripts.add(guard.detection(host.name(), targets, settings));
+        }
+        ObservationBatch detections = new ObservationBatch(host, scripts, System::nanoTime);
+        for (ServiceGuard guard : guards) {
+            for (ServiceMember member : guard.affectedMembers(host, targets, settings, detections.next())) {
                 found.add(new AffectedMember(guard.service(), member, host.name(), privileges));
             }
         }

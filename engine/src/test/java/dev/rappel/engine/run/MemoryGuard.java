@@ -7,9 +7,12 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,7 +31,7 @@ import java.util.stream.Stream;
 final class MemoryGuard implements ServiceGuard {
     private static final Act TRANSFER = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer");
 
-    /** Every call but {@link #affectedMembers}, such as {@code h1 ACT}, in order. */
+    /** Every call but {@link #detection} and {@link #affectedMembers}, such as {@code h1 ACT}, in order. */
     final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
     final AtomicInteger searches = new AtomicInteger();
@@ -44,8 +47,13 @@ final class MemoryGuard implements ServiceGuard {
     }
 
     @Override
+    public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
+        return Script.of(":", Duration.ofMinutes(1));
+    }
+
+    @Override
     public List<ServiceMember> affectedMembers(
-            HostAccess host, List<Disruption.Target> targets, GuardSettings settings) {
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected) {
         searches.incrementAndGet();
         String cluster = hosts.of(host.name()).get("member");
         String twin = hosts.of(host.name()).get("twin");

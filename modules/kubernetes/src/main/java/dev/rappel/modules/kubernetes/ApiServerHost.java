@@ -2,6 +2,7 @@ package dev.rappel.modules.kubernetes;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
@@ -72,14 +73,20 @@ record ApiServerHost(
     }
 
     /** Returns the host's API server, running or not; empty if it has none. */
-    static Optional<ApiServerHost> query(HostAccess host, List<Disruption.Target> targets)
-            throws Failure, InterruptedException {
-        String[] units = ProcessSupervisors.unitNames(targets).toArray(String[]::new);
-        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, units));
+    static Optional<ApiServerHost> query(HostAccess host) throws Failure, InterruptedException {
+        return read(host.name(), host.run(script(List.of())));
+    }
+
+    /** Returns the query's script, which also lists the units that go down with the targets. */
+    static Script script(List<Disruption.Target> targets) {
+        return ScriptFactory.reading(
+                SCRIPT, ProcessSupervisors.unitNames(targets).toArray(String[]::new));
+    }
+
+    /** Parses the result of {@link #script}. */
+    static Optional<ApiServerHost> read(String host, ScriptResult reply) throws Failure {
         if (!reply.ok()) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "cannot determine whether " + host.name() + " runs a Kubernetes API server")
+            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether " + host + " runs a Kubernetes API server")
                     .evidence(reply.lastLines());
         }
         return parse(KeywordLines.parse(reply.out()));

@@ -3,6 +3,8 @@ package dev.rappel.modules.kubernetes;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
@@ -17,10 +19,16 @@ public final class KubernetesGuard implements ServiceGuard {
     }
 
     @Override
-    public List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+    public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
+        return ApiServerHost.script(targets);
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
         Optional<ApiServerHost> server =
-                ApiServerHost.query(host, targets).filter(found -> found.isAffectedBy(targets));
+                ApiServerHost.read(host.name(), detected).filter(found -> found.isAffectedBy(targets));
         if (server.isEmpty()) {
             return List.of();
         }

@@ -55,7 +55,7 @@ record OtherApiServers(List<Server> servers, List<String> unreachable) {
 
     private static Reply query(HostAccess host) throws InterruptedException {
         try {
-            return new Reply(host, true, ApiServerHost.query(host, List.of()));
+            return new Reply(host, true, ApiServerHost.query(host));
         } catch (Failure failure) {
             return new Reply(host, false, Optional.empty());
         }

@@ -144,7 +144,7 @@ public final class RestartModule implements Module<RestartArguments, RestartModu
             throws Failure, InterruptedException {
         StepRunner.run(host, act.subject() + " was not restarted", act.steps());
         if (act.subject().equals(ApiServerHost.BINARY)) {
-            Optional<ApiServerHost> server = ApiServerHost.query(host, List.of());
+            Optional<ApiServerHost> server = ApiServerHost.query(host);
             if (server.isPresent()) {
                 ReadinessProbe.of(host, server.get()).await(call.args().timeout(), now -> !now.isUnready());
             }

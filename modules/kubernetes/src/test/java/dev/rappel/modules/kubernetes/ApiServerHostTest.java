@@ -23,7 +23,9 @@ final class ApiServerHostTest {
     }
 
     private boolean isAffectedBy(Disruption.Target target) throws Exception {
-        return ApiServerHost.query(node, List.of(target)).orElseThrow().isAffectedBy(List.of(target));
+        return ApiServerHost.read(node.name(), node.run(ApiServerHost.script(List.of(target))))
+                .orElseThrow()
+                .isAffectedBy(List.of(target));
     }
 
     @Test
@@ -37,7 +39,7 @@ final class ApiServerHostTest {
                         new Disruption.Container("kube-apiserver")))
                 .allSatisfy(target -> assertThat(isAffectedBy(target)).isTrue());
         assertThat(isAffectedBy(new Disruption.Unit("kubelet"))).isFalse();
-        ApiServerHost found = ApiServerHost.query(node, List.of()).orElseThrow();
+        ApiServerHost found = ApiServerHost.query(node).orElseThrow();
         assertThat(found.flags()).containsOnlyKeys("etcd-servers");
         assertThat(found.port()).isEqualTo(6443);
         assertThat(found.etcdPeers()).containsExactly("10.0.0.2", "fd00::3");
@@ -66,13 +68,13 @@ final class ApiServerHostTest {
     @Test
     void a_hosted_control_plane_is_a_workload() throws Exception {
         node.process(7, "/kubepods/burstable/pod0a0a0a0a-1111-2222-3333-444444444444/1", "kube-apiserver", LOCAL);
-        assertThat(ApiServerHost.query(node, List.of())).isEmpty();
+        assertThat(ApiServerHost.query(node)).isEmpty();
     }
 
     @Test
     void an_api_server_without_a_process_is_found_by_its_manifest() throws Exception {
         node.manifest("api.yaml", "  - command:\n    - kube-apiserver\n    - --secure-port=7443\n");
-        ApiServerHost found = ApiServerHost.query(node, List.of()).orElseThrow();
+        ApiServerHost found = ApiServerHost.query(node).orElseThrow();
         assertThat(found.server().age()).isEmpty();
         assertThat(found.port()).isEqualTo(7443);
     }

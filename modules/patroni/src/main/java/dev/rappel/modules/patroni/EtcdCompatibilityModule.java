@@ -68,7 +68,7 @@ public final class EtcdCompatibilityModule
     private static List<Client> clients(HostAccess host, EtcdCompatibilityArguments args)
             throws Failure, InterruptedException {
         List<Client> clients = new ArrayList<>();
-        for (PatroniProcess process : HostInstances.query(host, List.of()).requireReadable(host.name())) {
+        for (PatroniProcess process : HostInstances.query(host).requireReadable(host.name())) {
             PatroniConfig config = process.config();
             Optional<VersionNumber> version = config.hasEtcdUser() && tightensAuthentication(args)
                     ? patroniVersion(new PatroniApi(host, process, args.settings()))

@@ -37,7 +37,7 @@ public record LocalMember(
     static List<LocalMember> on(HostAccess host, Optional<String> scope, PatroniSettings settings)
             throws Failure, InterruptedException {
         List<LocalMember> members = new ArrayList<>();
-        for (PatroniProcess process : HostInstances.query(host, List.of()).requireReadable(host.name())) {
+        for (PatroniProcess process : HostInstances.query(host).requireReadable(host.name())) {
             if (scope.isEmpty() || scope.equals(process.config().get("scope"))) {
                 members.add(of(new PatroniQuery(host, process, settings)));
             }

@@ -127,7 +127,7 @@ public final class PostgresRestartModule implements Module<PostgresRestartArgume
 
     private static PatroniQuery query(HostAccess host, ModuleCall<PostgresRestartArguments> call, Act act)
             throws Failure, InterruptedException {
-        return HostInstances.query(host, List.of()).processes().stream()
+        return HostInstances.query(host).processes().stream()
                 .filter(process ->
                         process.config().cluster().equals(act.details().get(CLUSTER)))
                 .filter(process -> act.effects(Disruption.class)

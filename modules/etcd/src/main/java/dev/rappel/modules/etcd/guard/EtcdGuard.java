@@ -3,6 +3,8 @@ package dev.rappel.modules.etcd.guard;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
@@ -20,9 +22,15 @@ public final class EtcdGuard implements ServiceGuard {
     }
 
     @Override
-    public List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+    public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) throws Failure {
+        return HostMembers.script(EtcdGuardSettings.unit(settings, host), targets);
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
-        HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), targets);
+        HostMembers onHost = HostMembers.read(host.name(), detected);
 
         boolean alone =
                 onHost.members().stream().filter(HostMembers.Member::isRunning).count() == 1;
@@ -48,7 +56,7 @@ public final class EtcdGuard implements ServiceGuard {
         if (!targets.contains(new Disruption.WholeHost())) {
             return;
         }
-        HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), List.of());
+        HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()));
         for (HostMembers.Member member : onHost.members()) {
             if (member.kind() == HostMembers.Kind.OTHER) {
                 continue;

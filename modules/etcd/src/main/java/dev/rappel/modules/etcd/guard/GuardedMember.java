@@ -311,7 +311,7 @@ record GuardedMember(
 
         long reported = 0;
         while (true) {
-            HostMembers.State state = HostMembers.query(host, unit, List.of())
+            HostMembers.State state = HostMembers.query(host, unit)
                     .find(unit)
                     // A wrapper unit is active before its container has started.
                     .map(now -> hadProcess && !now.hasProcess() && now.isRunning()

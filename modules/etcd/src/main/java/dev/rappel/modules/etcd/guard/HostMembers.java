@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
@@ -61,13 +62,22 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
         }
     }
 
-    static HostMembers query(HostAccess host, String configuredUnit, List<Disruption.Target> targets)
-            throws Failure, InterruptedException {
-        Stream<String> units = ProcessSupervisors.unitNames(targets);
-        ScriptResult reply = host.run(ScriptFactory.reading(
-                SCRIPT, Stream.concat(Stream.of(configuredUnit), units).toArray(String[]::new)));
+    static HostMembers query(HostAccess host, String configuredUnit) throws Failure, InterruptedException {
+        return read(host.name(), host.run(script(configuredUnit, List.of())));
+    }
+
+    /** Returns the query's script, which also lists the units that go down with the targets. */
+    static Script script(String configuredUnit, List<Disruption.Target> targets) {
+        return ScriptFactory.reading(
+                SCRIPT,
+                Stream.concat(Stream.of(configuredUnit), ProcessSupervisors.unitNames(targets))
+                        .toArray(String[]::new));
+    }
+
+    /** Parses the result of {@link #script}. */
+    static HostMembers read(String host, ScriptResult reply) throws Failure {
         if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether etcd is running on " + host.name())
+            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether etcd is running on " + host)
                     .evidence(reply.lastLines());
         }
         return parse(reply.out());

@@ -23,7 +23,7 @@ final class MemberSockets {
 
     /** Whether the member is known to have no outgoing connection. It is then the only member, or part of no quorum. */
     static boolean proveNoPeers(HostAccess host, String unit) throws Failure, InterruptedException {
-        List<String> pids = HostMembers.query(host, unit, List.of())
+        List<String> pids = HostMembers.query(host, unit)
                 .find(unit)
                 .map(HostMembers.Member::pids)
                 .orElse(List.of());

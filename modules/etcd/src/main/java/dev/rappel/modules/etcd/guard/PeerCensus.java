@@ -116,7 +116,7 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
 
     private static Presence unit(HostAccess host, String unit) throws InterruptedException {
         try {
-            return HostMembers.query(host, unit, List.of())
+            return HostMembers.query(host, unit)
                     .find(unit)
                     .map(member -> member.state() == HostMembers.State.ACTIVE ? Presence.ACTIVE : Presence.STOPPED)
                     .orElse(Presence.NO_MEMBER);

@@ -23,7 +23,7 @@ final class ContainerMemberTest {
 
     private List<String> affectedBy(String unit) throws Exception {
         List<Disruption.Target> targets = List.of(new Disruption.Unit(unit));
-        return HostMembers.query(host, "etcd", targets).affectedBy(targets).stream()
+        return HostMembers.read(host.name(), host.run(HostMembers.script("etcd", targets))).affectedBy(targets).stream()
                 .map(HostMembers.Member::unit)
                 .toList();
     }

@@ -109,7 +109,7 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
     }
 
     private List<PatroniQuery> membersOn(HostAccess other) throws Failure, InterruptedException {
-        return HostInstances.query(other, List.of()).processes().stream()
+        return HostInstances.query(other).processes().stream()
                 .filter(peer -> peer.config().cluster().equals(process.config().cluster()))
                 .map(peer -> new PatroniQuery(other, peer, settings))
                 .toList();

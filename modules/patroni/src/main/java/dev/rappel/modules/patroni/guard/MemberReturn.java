@@ -14,7 +14,6 @@ import dev.rappel.modules.patroni.cluster.PatroniStatus;
 import dev.rappel.modules.patroni.host.HostInstances;
 import dev.rappel.modules.patroni.host.PatroniProcess;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +32,7 @@ record MemberReturn(PatroniProcess process, PatroniSettings settings, ClusterVie
     boolean await(HostAccess host) throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.startDeadline());
         while (true) {
-            Optional<PatroniProcess> now = HostInstances.query(host, List.of()).find(process);
+            Optional<PatroniProcess> now = HostInstances.query(host).find(process);
             if (now.isEmpty() && isStopped(host)) {
                 return false;
             }

@@ -3,6 +3,8 @@ package dev.rappel.modules.patroni.guard;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
@@ -25,9 +27,15 @@ public final class PatroniGuard implements ServiceGuard {
     }
 
     @Override
-    public List<ServiceMember> affectedMembers(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+    public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
+        return HostInstances.script(targets);
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
-        HostInstances instances = HostInstances.query(host, targets);
+        HostInstances instances = HostInstances.read(host.name(), detected);
         List<ServiceMember> members = new ArrayList<>();
         for (PatroniProcess process : instances.processes()) {
             if (instances.isAffected(process.unit(), targets)) {

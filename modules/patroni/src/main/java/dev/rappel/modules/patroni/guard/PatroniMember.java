@@ -187,7 +187,6 @@ record PatroniMember(
 
     /** Returns a query through the member's current process, which an earlier task may have replaced. */
     private PatroniQuery query(HostAccess host) throws Failure, InterruptedException {
-        return new PatroniQuery(
-                host, HostInstances.query(host, List.of()).find(process).orElse(process), settings);
+        return new PatroniQuery(host, HostInstances.query(host).find(process).orElse(process), settings);
     }
 }

@@ -2,6 +2,7 @@ package dev.rappel.modules.patroni.host;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
@@ -36,13 +37,21 @@ public record HostInstances(
     public record Unreadable(Optional<String> unit, String why, String help) {}
 
     /** Queries a host in one round trip. */
-    public static HostInstances query(HostAccess host, List<Disruption.Target> targets)
-            throws Failure, InterruptedException {
-        String[] units = ProcessSupervisors.unitNames(targets).toArray(String[]::new);
-        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, units));
+    public static HostInstances query(HostAccess host) throws Failure, InterruptedException {
+        return read(host.name(), host.run(script(List.of())));
+    }
+
+    /** Returns the query's script, which also lists the units that go down with the targets. */
+    public static Script script(List<Disruption.Target> targets) {
+        return ScriptFactory.reading(
+                SCRIPT, ProcessSupervisors.unitNames(targets).toArray(String[]::new));
+    }
+
+    /** Parses the result of {@link #script}. */
+    public static HostInstances read(String host, ScriptResult reply) throws Failure {
         if (!reply.ok()) {
             // Its standard output may contain passwords.
-            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether Patroni is running on " + host.name())
+            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether Patroni is running on " + host)
                     .evidence(reply.err().lines().toList());
         }
         return parse(reply.out());
