@@ -20,6 +20,7 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
 final class ConnectionSettingsByHost {
     private final SequencedMap<String, ConnectionSettings> used = new LinkedHashMap<>();
     private final SequencedMap<String, ConnectionSettings> onDemand = new LinkedHashMap<>();
+
+    private final Map<String, SshTarget.Local> local = new HashMap<>();
 
     private ConnectionSettingsByHost() {}
 
@@ -62,6 +65,11 @@ final class ConnectionSettingsByHost {
         loaded.playbooks()
                 .forEach(playbook ->
                         playbook.plays().forEach(play -> settings.addExcluded(play, inventory, loaded, secrets)));
+        settings.all().forEach((name, connection) -> {
+            if (connection.local()) {
+                settings.local.put(name, LocalConnections.settings(name, loaded.playbooks(), inventory, problems));
+            }
+        });
         return settings;
     }
 
@@ -87,7 +95,14 @@ final class ConnectionSettingsByHost {
                         .host(name)
                         .filter(host -> !used.containsKey(host.name()))
                         .ifPresent(host -> used.put(name, inPlay(host, play, inventory, loaded, secrets, problems))));
-        for (Host host : inventory.hosts()) {
+        List<Host> candidates = new ArrayList<>(inventory.hosts());
+        if (delegates.open().isPresent()) {
+            Inventory.LOCALHOST_NAMES.stream()
+                    .filter(name -> !inventory.lists(name))
+                    .flatMap(name -> inventory.host(name).stream())
+                    .forEach(candidates::add);
+        }
+        for (Host host : candidates) {
             if (!used.containsKey(host.name())) {
                 registerSecrets(inventory.vars(host), secrets);
                 delegates.open().ifPresent(play -> addOnDemand(host, play, inventory, loaded, secrets));
@@ -202,7 +217,8 @@ final class ConnectionSettingsByHost {
                 c.password().or(entered::login),
                 c.becomePassword().or(entered::become),
                 c.arguments(),
-                c.timeout())));
+                c.timeout(),
+                Optional.ofNullable(local.get(name)))));
         return targets;
     }
 }

@@ -59,13 +59,13 @@ public record LoadedPlaybooks(
      * -i}.
      */
     public static LoadedPlaybooks of(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
-        return of(files, options, false, 0);
+        return of(files, options, ansibleSettings(options, false, 0), Optional.empty(), false);
     }
 
     /** Reads playbooks for a command that has {@code --become} and {@code --verbose}. */
     static LoadedPlaybooks of(List<Path> files, PlaybookOptions options, boolean become, int verbosity)
             throws Failure, InterruptedException {
-        return of(files, options, ansibleSettings(options, become, verbosity), Optional.empty());
+        return of(files, options, ansibleSettings(options, become, verbosity), Optional.empty(), true);
     }
 
     private static AnsibleSettings ansibleSettings(PlaybookOptions options, boolean become, int verbosity) {
@@ -84,18 +84,34 @@ public record LoadedPlaybooks(
                 List.of(),
                 options,
                 ansibleSettings(options, false, 0),
-                Optional.of(reader -> reader.read(playbook, path)));
+                Optional.of(reader -> reader.read(playbook, path)),
+                true);
     }
 
     private static LoadedPlaybooks of(
             List<Path> files,
             PlaybookOptions options,
             AnsibleSettings ansible,
-            Optional<Function<PlaybookReader, Playbook>> inMemory)
+            Optional<Function<PlaybookReader, Playbook>> inMemory,
+            boolean connects)
             throws Failure, InterruptedException {
         InputOptions inputs = options.hosts().access().inputs();
         Duration scriptTimeout = inputs.scriptTimeout();
-        return inputs.vault().whileUnlocked(() -> read(files, options, ansible, scriptTimeout, inMemory));
+        return inputs.vault().whileUnlocked(() -> {
+            if (connects && options.hosts().inventories().isEmpty()) {
+                LoadedPlaybooks local = read(files, options, ansible, scriptTimeout, inMemory, true);
+                if (local.hasHosts()) {
+                    return local;
+                }
+            }
+            return read(files, options, ansible, scriptTimeout, inMemory, false);
+        });
+    }
+
+    private boolean hasHosts() {
+        return playbooks.stream()
+                .flatMap(playbook -> playbook.plays().stream())
+                .anyMatch(play -> !play.hosts().isEmpty());
     }
 
     private static LoadedPlaybooks read(
@@ -103,7 +119,8 @@ public record LoadedPlaybooks(
             PlaybookOptions options,
             AnsibleSettings ansible,
             Duration scriptTimeout,
-            Optional<Function<PlaybookReader, Playbook>> inMemory) {
+            Optional<Function<PlaybookReader, Playbook>> inMemory,
+            boolean onlyLocalhost) {
         DiagnosticCollector problems = new DiagnosticCollector();
         SequencedMap<Path, DocumentKind> kinds = new LinkedHashMap<>();
         files.forEach(f -> kinds.put(f, DocumentKind.of(f)));
@@ -113,7 +130,9 @@ public record LoadedPlaybooks(
                 sources.add(file.toString());
             }
         });
-        Optional<Inventory> inventory = inventory(sources, options.hosts(), scriptTimeout, problems);
+        Optional<Inventory> inventory = sources.isEmpty() && !onlyLocalhost
+                ? Optional.empty()
+                : inventory(sources, options.hosts(), scriptTimeout, problems);
         PlaybookContext request = new PlaybookContext(
                 Modules.installed(),
                 inventory,
@@ -185,9 +204,6 @@ public record LoadedPlaybooks(
 
     private static Optional<Inventory> inventory(
             List<String> sources, InventoryOptions options, Duration scriptTimeout, DiagnosticCollector problems) {
-        if (sources.isEmpty()) {
-            return Optional.empty();
-        }
         // Only -i runs scripts: a script passed in place of a playbook is a mistake.
         Inventory read = InventoryReader.read(sources, Set.copyOf(options.inventories()), scriptTimeout, problems)
                 .withDefaults(options.access().variables());

@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
  * @param arguments ssh arguments from {@code ansible_ssh_args}, {@code ansible_host_key_checking},
  *     {@code ansible_ssh_common_args} and {@code ansible_ssh_extra_args}, in that order
  * @param timeout the connection timeout
+ * @param local whether {@code ansible_connection} is {@code local}
  */
 public record ConnectionSettings(
         String address,
@@ -35,7 +36,8 @@ public record ConnectionSettings(
         String becomeUser,
         Optional<Value.Secret> becomePassword,
         List<String> arguments,
-        Optional<Duration> timeout) {
+        Optional<Duration> timeout,
+        boolean local) {
     /** The names of all connection variables. */
     public static final Set<String> VARIABLES = Set.of(
             "ansible_become",

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
  */
 final class ConnectionSettingsReader {
     private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "ansible.builtin.ssh");
+    private static final Set<String> LOCAL = Set.of("local", "ansible.builtin.local", "ansible.legacy.local");
     private static final Set<String> SUDO = Set.of("sudo", "ansible.builtin.sudo");
 
     /** A value and the alias under which it was set. */
@@ -38,8 +39,14 @@ final class ConnectionSettingsReader {
     }
 
     ConnectionSettings read() {
-        requireOneOf("ansible_connection", SSH, "only SSH connections are supported");
-        requireOneOf("ansible_become_method", SUDO, "sudo is the only supported become method");
+        Optional<Found> connection = find("ansible_connection");
+        boolean local = connection
+                .filter(found -> found.value() instanceof Value.Text(String type) && LOCAL.contains(type))
+                .isPresent();
+        if (!local) {
+            requireOneOf(connection, SSH, "only SSH and local connections are supported");
+        }
+        requireOneOf(find("ansible_become_method"), SUDO, "sudo is the only supported become method");
         return new ConnectionSettings(
                 text("ansible_host", "ansible_ssh_host")
                         .map(HostNameAndPort::withoutBrackets)
@@ -52,7 +59,8 @@ final class ConnectionSettingsReader {
                 unlessEmpty("ansible_become_user", "ansible_sudo_user").orElse("root"),
                 secret("ansible_become_password", "ansible_become_pass", "ansible_sudo_pass"),
                 arguments(),
-                timeout());
+                timeout(),
+                local);
     }
 
     private Optional<Found> find(String... names) {
@@ -115,10 +123,8 @@ final class ConnectionSettingsReader {
                 .help(help));
     }
 
-    private void requireOneOf(String name, Set<String> allowed, String reason) {
-        find(name)
-                .flatMap(
-                        found -> scalar(found).filter(v -> !allowed.contains(v)).map(v -> found))
+    private void requireOneOf(Optional<Found> setting, Set<String> allowed, String reason) {
+        setting.flatMap(found -> scalar(found).filter(v -> !allowed.contains(v)).map(v -> found))
                 .ifPresent(found -> reportInvalid(
                         found,
                         InventoryErrorCode.CONNECTION_REFUSED,

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,8 @@ final class GroupAndHostVarsReader {
     }
 
     private Found read(Path varsPath, Inventory.Members members, DiagnosticCollector problems) {
+        Set<String> hosts = new LinkedHashSet<>(members.hosts().keySet());
+        hosts.addAll(Inventory.LOCALHOST_NAMES);
         return new Found(
                 varsPath,
                 read(
@@ -66,7 +69,7 @@ final class GroupAndHostVarsReader {
                         VariableOrigin.Kind.GROUP_FILE,
                         members.groups().keySet(),
                         problems),
-                read("host_vars", VariableOrigin.Kind.HOST_FILE, members.hosts().keySet(), problems));
+                read("host_vars", VariableOrigin.Kind.HOST_FILE, hosts, problems));
     }
 
     private Map<String, VariableLayers.Layer> read(

@@ -20,7 +20,6 @@ final class HostSelector {
 
     private static final int MAX_LISTED_GROUPS = 10;
     private static final String SHOW_GROUPS = "`rappel inventory -i INVENTORY --graph` shows the hosts of each group";
-    private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1", "::1");
 
     private final Inventory inventory;
     private final DiagnosticCollector problems;
@@ -84,7 +83,7 @@ final class HostSelector {
     }
 
     private List<Host> hosts(Part part) {
-        Optional<Host> host = inventory.host(part.text());
+        Optional<Host> host = lookUp(part.text());
         if (host.isPresent() && part.sign() == Sign.ADD && part.positions().isEmpty()) {
             return List.of(host.get());
         }
@@ -106,11 +105,21 @@ final class HostSelector {
                 .orElse(all);
     }
 
+    /** Looks up a host by name. A group hides the implicit localhost, and a listed localhost is selected only once. */
+    private Optional<Host> lookUp(String name) {
+        if (inventory.lists(name) || !Inventory.LOCALHOST_NAMES.contains(name)) {
+            return inventory.host(name);
+        }
+        return inventory.group(name).isPresent()
+                ? Optional.empty()
+                : inventory.listedLocalhost().or(() -> inventory.host(name));
+    }
+
     private boolean matchName(String name, Set<Host> found) {
         Optional<HostGroup> group = inventory.group(name);
         group.ifPresent(g -> found.addAll(inventory.hostsOf(g)));
         if (group.isEmpty() || name.indexOf('.') >= 0) {
-            inventory.host(name).ifPresent(found::add);
+            lookUp(name).ifPresent(found::add);
         }
         return group.isPresent();
     }
@@ -179,9 +188,6 @@ final class HostSelector {
                 part.span());
         if (!(part.names() instanceof Names.Exactly(String name))) {
             return diagnostic;
-        }
-        if (LOCAL.contains(name)) {
-            return diagnostic.help("there is no implicit localhost: add it to the inventory");
         }
         List<String> known = new ArrayList<>(inventory.groupNames());
         known.addAll(inventory.hostNames());

@@ -2,6 +2,7 @@ package dev.rappel.engine.inventory;
 
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -30,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * inventory itself, regardless of priority.
  */
 public final class Inventory {
+    /** The names that refer to the control machine even if no inventory lists them. */
+    public static final List<String> LOCALHOST_NAMES = List.of("localhost", "127.0.0.1", "::1");
+
+    private static final SourceSpan IMPLICIT_LOCALHOST = new SourceText("implicit localhost", "localhost").all();
+
     /** The groups and hosts without their variables. */
     record Members(SequencedMap<String, HostGroup> groups, SequencedMap<String, Host> hosts) {
         Members {
@@ -124,8 +130,29 @@ public final class Inventory {
         return members.groups().values();
     }
 
+    /**
+     * Looks up a host. The names of localhost are always found, as in Ansible. One that is not listed is another name of
+     * the listed localhost, or else the implicit localhost, which is in no group and has a local connection.
+     */
     public Optional<Host> host(String name) {
-        return Optional.ofNullable(members.hosts().get(name));
+        Host listed = members.hosts().get(name);
+        if (listed != null || !LOCALHOST_NAMES.contains(name)) {
+            return Optional.ofNullable(listed);
+        }
+        return Optional.of(listedLocalhost()
+                .map(other -> new Host(name, other.declared(), other.groups()))
+                .orElseGet(() -> new Host(name, IMPLICIT_LOCALHOST, List.of())));
+    }
+
+    /** Whether an inventory source lists a host of this name. */
+    public boolean lists(String name) {
+        return members.hosts().containsKey(name);
+    }
+
+    Optional<Host> listedLocalhost() {
+        return hosts().stream()
+                .filter(host -> LOCALHOST_NAMES.contains(host.name()))
+                .findFirst();
     }
 
     public Optional<HostGroup> group(String name) {
@@ -159,7 +186,9 @@ public final class Inventory {
     }
 
     /** The variables of a host. */
-    public VariableLayers vars(Host host) {
+    public VariableLayers vars(Host named) {
+        boolean unlistedLocalhost = !lists(named.name()) && LOCALHOST_NAMES.contains(named.name());
+        Host host = unlistedLocalhost ? listedLocalhost().orElse(named) : named;
         List<VariableLayers.Layer> layers = new ArrayList<>(defaults);
         add(layers, groupVars, HostGroup.ALL);
         host.groups().forEach(group -> add(layers, groupVars, group));
@@ -168,6 +197,11 @@ public final class Inventory {
         inventoryVars.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
         playbookVars.forEach(files -> host.groups().forEach(group -> files.addGroup(layers, group)));
         add(layers, hostVars, host.name());
+        if (unlistedLocalhost && !lists(host.name())) {
+            layers.add(VariableLayers.Layer.of(
+                    new VariableOrigin(VariableOrigin.Kind.HOST, host.name()),
+                    List.of(new InventoryVariable("ansible_connection", new Value.Text("local"), IMPLICIT_LOCALHOST))));
+        }
         inventoryVars.forEach(files -> files.addHost(layers, host.name()));
         playbookVars.forEach(files -> files.addHost(layers, host.name()));
         layers.add(builtIn(host));

@@ -19,6 +19,11 @@ public interface HostAccess {
     /** The host's name in the inventory. */
     String name();
 
+    /** Whether this is the control machine, reached without SSH. */
+    default boolean isLocal() throws Failure, InterruptedException {
+        return false;
+    }
+
     /** Runs a script to completion. A non-zero exit status is returned, not thrown. */
     ScriptResult run(Script script) throws Failure, InterruptedException;
 

@@ -56,6 +56,11 @@ public class HostAccessWithPeers implements HostAccess {
     }
 
     @Override
+    public boolean isLocal() throws Failure, InterruptedException {
+        return host.isLocal();
+    }
+
+    @Override
     public void upload(Upload upload) throws Failure, InterruptedException {
         host.upload(upload);
     }

@@ -38,6 +38,11 @@ public final class ReconnectingHost implements HostAccess {
     }
 
     @Override
+    public boolean isLocal() throws Failure, InterruptedException {
+        return hosts.to(name, privileges).isLocal();
+    }
+
+    @Override
     public void upload(Upload upload) throws Failure, InterruptedException {
         hosts.to(name, privileges).upload(upload);
     }

@@ -1,8 +1,8 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.ShellEnvironmentReset;
 import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.SshCommandChannel;
 import dev.rappel.engine.ssh.transport.SshConnection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class BashPortRelay {
             throw forbidden;
         }
         String nonce = SudoShell.nonce();
-        Session.Command command = RemoteCommand.channel(connection, COMMAND + address + " " + port + " " + nonce);
+        Session.Command command = SshCommandChannel.open(connection, COMMAND + address + " " + port + " " + nonce);
         Optional<String> error = readUntil("\n" + nonce + "\n", command.getInputStream());
         if (error.isEmpty()) {
             return command;

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.ssh.shell.RemoteShell;
 import dev.rappel.engine.ssh.shell.ScriptOutput;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
+import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.channels.ByteChannel;
@@ -111,7 +112,14 @@ final class ConnectedHost implements HostAccess {
 
     @Override
     public ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException {
-        return TunnelChannel.open(hostConnection.connection(), address, port, deadline);
+        return hostConnection.connection() instanceof SshConnection ssh
+                ? TunnelChannel.open(ssh, address, port, deadline)
+                : LocalSocket.open(name(), address, port, deadline);
+    }
+
+    @Override
+    public boolean isLocal() {
+        return hostConnection.target().isLocal();
     }
 
     @Override

@@ -11,9 +11,9 @@ import dev.rappel.engine.ssh.shell.RemoteShell;
 import dev.rappel.engine.ssh.shell.ScriptOutput;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
 import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.PlatformThread;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
-import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.io.ByteArrayInputStream;
@@ -139,7 +139,7 @@ final class FileUpload {
                 runAs, Script.of(script, SYNC_TIMEOUT, parameters.toArray(Value[]::new)), RemoteShell.MAX_OUTPUT_BYTES);
     }
 
-    private void send(SshConnection connection, RemoteCommand exec) throws Failure, InterruptedException {
+    private void send(Connection connection, RemoteCommand exec) throws Failure, InterruptedException {
         long began = System.nanoTime();
         boolean done = false;
         Optional<ShellProcessId> receiver = Optional.empty();
@@ -187,7 +187,7 @@ final class FileUpload {
     }
 
     /** Kills the receiving process on the host, which may already have the whole file and be about to install it. */
-    private void killReceiver(SshConnection connection, ShellProcessId process) {
+    private void killReceiver(Connection connection, ShellProcessId process) {
         boolean gone = false;
         try {
             gone = connection.isAlive() && ProcessTree.kill(connection, runAs, process);

@@ -9,8 +9,11 @@ import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.RemoteShell;
 import dev.rappel.engine.ssh.shell.ScriptOutput;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
+import dev.rappel.engine.ssh.shell.ShellReaper;
 import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ConnectionFactory;
+import dev.rappel.engine.ssh.transport.LocalConnection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
@@ -63,7 +66,8 @@ final class HostConnection {
     private final Map<RunAs, ArrayDeque<RemoteShell>> idle = new HashMap<>();
     private final Map<RunAs, ConnectionCache> caches = new ConcurrentHashMap<>();
     private final ObservationCache observations = new ObservationCache();
-    private @Nullable SshConnection connection;
+    private final ShellReaper reaper = new ShellReaper();
+    private @Nullable Connection connection;
     private @Nullable HostLock held;
     private Optional<String> holder = Optional.empty();
     private boolean closed;
@@ -72,13 +76,13 @@ final class HostConnection {
     private final Deque<UploadShell> uploadShells = new ArrayDeque<>();
 
     /** A shell whose stdin is available for upload data. */
-    private record UploadShell(SshConnection on, RunAs privileges, RemoteCommand shell) {}
+    private record UploadShell(Connection on, RunAs privileges, RemoteCommand shell) {}
 
     /** Pending actions that close the cached objects of lost connections. */
     private final Queue<Runnable> pendingCleanup = new ConcurrentLinkedQueue<>();
 
     /** A script that may still be running because its connection was lost. */
-    private record Unfinished(SshConnection on, RunAs privileges, ShellProcessId process) {}
+    private record Unfinished(Connection on, RunAs privileges, ShellProcessId process) {}
 
     private final RunLocks locks;
 
@@ -98,17 +102,17 @@ final class HostConnection {
     }
 
     /** Returns the live connection, connecting if necessary. */
-    SshConnection connection() throws Failure, InterruptedException {
+    Connection connection() throws Failure, InterruptedException {
         return connection(CONNECT_TIMEOUT);
     }
 
     /**
      * @param limit the connect timeout
      */
-    private SshConnection connection(Duration limit) throws Failure, InterruptedException {
+    private Connection connection(Duration limit) throws Failure, InterruptedException {
         mutex.lockInterruptibly();
         try {
-            SshConnection current = connection;
+            Connection current = connection;
             if (current != null && current.isAlive()) {
                 if (holder.isPresent() && held != null && !held.isHeld()) {
                     // The lock was held through a lost connection to another alias of this machine,
@@ -126,7 +130,7 @@ final class HostConnection {
             connecting.acquire();
             long began = System.nanoTime();
             try {
-                current = connector.connect(target, limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT);
+                current = connect(limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT);
             } catch (Failure failure) {
                 LOG.debug(
                         "{}: login failed after {} ms: {}",
@@ -138,7 +142,6 @@ final class HostConnection {
                 connecting.release();
             }
             LOG.debug("{}: {} ms to log in", target.name(), (System.nanoTime() - began) / 1_000_000);
-            current.allowAdditionalConnections(() -> connector.connect(target, CONNECT_TIMEOUT));
             connection = current;
             if (holder.isPresent()) {
                 // The lock was lost with the old connection; check that no other run has taken it.
@@ -149,6 +152,15 @@ final class HostConnection {
         } finally {
             unlock();
         }
+    }
+
+    private Connection connect(Duration limit) throws Failure, InterruptedException {
+        if (target.local().isPresent()) {
+            return new LocalConnection(target, target.local().get().directory());
+        }
+        SshConnection ssh = connector.connect(target, limit);
+        ssh.allowAdditionalConnections(() -> connector.connect(target, CONNECT_TIMEOUT));
+        return ssh;
     }
 
     /**
@@ -165,7 +177,7 @@ final class HostConnection {
     }
 
     /** Records a script that did not finish and may survive the loss of its connection. */
-    void recordUnfinished(SshConnection on, RunAs privileges, ShellProcessId process) {
+    void recordUnfinished(Connection on, RunAs privileges, ShellProcessId process) {
         unfinished.add(new Unfinished(on, privileges, process));
     }
 
@@ -173,7 +185,7 @@ final class HostConnection {
      * Kills scripts left over from lost connections. The host's state must not be read or rolled back while such a
      * script is running.
      */
-    private void killUnfinished(SshConnection current) throws Failure, InterruptedException {
+    private void killUnfinished(Connection current) throws Failure, InterruptedException {
         for (Unfinished one : List.copyOf(unfinished)) {
             if (one.on() == current) {
                 continue;
@@ -185,14 +197,15 @@ final class HostConnection {
                                         .formatted(target.name()))
                         .why("process %s may still be running on the host"
                                 .formatted(one.process().pid()))
-                        .help("inspect it: %s ps -fp %s"
-                                .formatted(current.sshCommand(), one.process().pid()));
+                        .help("inspect it: %sps -fp %s"
+                                .formatted(
+                                        current.commandPrefix(), one.process().pid()));
             }
             boolean _ = unfinished.remove(one);
         }
     }
 
-    private void reacquireLock(SshConnection current, String who) throws Failure, InterruptedException {
+    private void reacquireLock(Connection current, String who) throws Failure, InterruptedException {
         boolean taken = false;
         try {
             held = locks.take(current, Optional.ofNullable(held), who);
@@ -261,7 +274,7 @@ final class HostConnection {
     }
 
     private RemoteShell shell(RunAs privileges, Duration connecting) throws Failure, InterruptedException {
-        SshConnection current = connection(connecting);
+        Connection current = connection(connecting);
         RunAs plain = effectiveUser(current, privileges);
         List<RemoteShell> others = new ArrayList<>();
         try {
@@ -289,19 +302,27 @@ final class HostConnection {
             others.forEach(RemoteShell::close);
         }
         try {
-            return RemoteShell.open(current, plain);
+            return openShell(current, plain);
         } catch (Failure e) {
             if (current.isAlive() && !RemoteShell.isConnectionLoss(e)) {
                 throw e;
             }
             // The connection dropped before anything ran on it, so reconnect once.
             current.close();
-            return RemoteShell.open(connection(connecting), plain);
+            return openShell(connection(connecting), plain);
         }
     }
 
+    private RemoteShell openShell(Connection current, RunAs user) throws Failure, InterruptedException {
+        RemoteShell shell = RemoteShell.open(current, user);
+        if (target.isLocal()) {
+            reaper.watch(shell);
+        }
+        return shell;
+    }
+
     /** Returns the user to run as, omitting sudo if the target user is the login user. */
-    private static RunAs effectiveUser(SshConnection connection, RunAs privileges) {
+    private static RunAs effectiveUser(Connection connection, RunAs privileges) {
         return SudoShell.needed(connection, privileges) ? privileges : RunAs.LOGIN;
     }
 
@@ -341,7 +362,7 @@ final class HostConnection {
 
     /** An action on a shell whose stdin is available for upload data. */
     interface WithData {
-        void on(SshConnection connection, RemoteCommand shell) throws Failure, InterruptedException;
+        void on(Connection connection, RemoteCommand shell) throws Failure, InterruptedException;
     }
 
     /**
@@ -352,7 +373,7 @@ final class HostConnection {
     void data(RunAs privileges, WithData work) throws Failure, IOException, InterruptedException {
         data.acquire();
         try {
-            SshConnection current = connection();
+            Connection current = connection();
             UploadShell uploadShell = uploadShell(current, effectiveUser(current, privileges));
             boolean succeeded = false;
             try {
@@ -372,7 +393,7 @@ final class HostConnection {
         }
     }
 
-    private UploadShell uploadShell(SshConnection current, RunAs privileges)
+    private UploadShell uploadShell(Connection current, RunAs privileges)
             throws Failure, IOException, InterruptedException {
         synchronized (uploadShells) {
             for (UploadShell one : List.copyOf(uploadShells)) {
@@ -398,9 +419,12 @@ final class HostConnection {
 
     /** Locks the host for this run. The lock is reacquired after every reconnect. */
     void lock(String who) throws Failure, InterruptedException {
+        if (target.local().filter(local -> !local.exclusive()).isPresent()) {
+            return;
+        }
         mutex.lockInterruptibly();
         try {
-            SshConnection current = connection();
+            Connection current = connection();
             if (held == null || !held.isHeld()) {
                 held = locks.take(current, Optional.ofNullable(held), who);
             }
@@ -427,7 +451,7 @@ final class HostConnection {
     List<String> clear() throws Failure, InterruptedException {
         mutex.lockInterruptibly();
         try {
-            SshConnection current = connection();
+            Connection current = connection();
             return held == null ? List.of() : held.clear(current);
         } finally {
             unlock();
@@ -437,7 +461,7 @@ final class HostConnection {
     /** Tests that a new login works and can start a shell. */
     void logIn() throws Failure, InterruptedException {
         connecting.acquire();
-        try (SshConnection fresh = connector.connect(target, TEST_LOGIN_TIMEOUT)) {
+        try (Connection fresh = connect(TEST_LOGIN_TIMEOUT)) {
             RemoteShell.open(fresh, RunAs.LOGIN).close();
         } finally {
             connecting.release();
@@ -446,7 +470,7 @@ final class HostConnection {
 
     /** Closes the connection immediately, which releases the lock and all shells. */
     void close() {
-        SshConnection current;
+        Connection current;
         mutex.lock();
         try {
             closed = true;

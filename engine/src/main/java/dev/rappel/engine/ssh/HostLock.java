@@ -5,6 +5,7 @@ import dev.rappel.engine.ssh.shell.OrphanedScript;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.ConnectFailureExplainer;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
@@ -77,7 +78,7 @@ final class HostLock {
         echo "$1 locked"
         """;
 
-    private final SshConnection connection;
+    private final Connection connection;
     private final String machine;
     private final RemoteCommand exec;
 
@@ -87,7 +88,7 @@ final class HostLock {
     /** Scripts of earlier runs that are still running on the host. */
     private final Queue<OrphanedScript> orphans = new ConcurrentLinkedQueue<>();
 
-    private HostLock(SshConnection connection, String machine, RemoteCommand exec) {
+    private HostLock(Connection connection, String machine, RemoteCommand exec) {
         this.connection = connection;
         this.machine = machine;
         this.exec = exec;
@@ -98,11 +99,12 @@ final class HostLock {
      *
      * @param machine the inventory name under which this run first locked the machine
      */
-    static HostLock begin(SshConnection connection, String machine) throws Failure, InterruptedException {
+    static HostLock begin(Connection connection, String machine) throws Failure, InterruptedException {
         try {
             return new HostLock(connection, machine, SudoShell.shell(connection, RunAs.LOGIN));
         } catch (IOException e) {
-            Optional<SshConnection> unresponsive = connection.firstUnresponsive();
+            Optional<SshConnection> unresponsive =
+                    connection instanceof SshConnection ssh ? ssh.firstUnresponsive() : Optional.empty();
             if (unresponsive.isPresent()) {
                 throw ConnectFailureExplainer.unresponsive(connection.target().name(), unresponsive.get(), e);
             }
@@ -132,7 +134,7 @@ final class HostLock {
      * @return descriptions of the killed processes
      * @throws Failure of kind LOCKED if one cannot be killed
      */
-    List<String> clear(SshConnection now) throws Failure, InterruptedException {
+    List<String> clear(Connection now) throws Failure, InterruptedException {
         List<String> killed = new ArrayList<>();
         for (OrphanedScript orphan = orphans.poll(); orphan != null; orphan = orphans.poll()) {
             orphan.kill(now);

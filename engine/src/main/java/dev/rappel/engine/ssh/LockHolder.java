@@ -4,7 +4,7 @@ import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.ssh.shell.RemoteShell;
 import dev.rappel.engine.ssh.shell.SudoShell;
-import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -89,7 +89,7 @@ record LockHolder(
      * @param killSession whether to kill its SSH session too
      * @return whether the lock is now free
      */
-    boolean kill(SshConnection connection, boolean killSession) throws InterruptedException {
+    boolean kill(Connection connection, boolean killSession) throws InterruptedException {
         for (RunAs runAs : SudoShell.usersThatCanKill(connection, user)) {
             if (kill(connection, runAs, killSession)) {
                 return true;
@@ -98,7 +98,7 @@ record LockHolder(
         return false;
     }
 
-    private boolean kill(SshConnection connection, RunAs runAs, boolean killSession) throws InterruptedException {
+    private boolean kill(Connection connection, RunAs runAs, boolean killSession) throws InterruptedException {
         RemoteShell shell;
         try {
             shell = RemoteShell.open(connection, runAs);
@@ -118,7 +118,7 @@ record LockHolder(
     }
 
     /** Builds the failure that names the holder and explains how to release the lock. */
-    Failure refusal(SshConnection connection) {
+    Failure refusal(Connection connection) {
         String name = connection.target().name();
         boolean gone = isGone();
         return Failure.of(
@@ -127,10 +127,10 @@ record LockHolder(
                                 ? "the lock of an earlier run is still held on " + name
                                 : "another run is in progress on " + name)
                 .why("held by %s since %s".formatted(who, since))
-                .help("%s\n  %s %skill %s"
+                .help("%s\n  %s%skill %s"
                         .formatted(
                                 gone ? "release the lock:" : "wait for it to finish; if it has died, release the lock:",
-                                connection.sshCommand(),
+                                connection.commandPrefix(),
                                 SudoShell.canKill(connection, user) ? "" : "sudo ",
                                 pid));
     }

@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.ssh.shell.SudoShell;
-import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class RunLocks {
      * @param holder describes this run to others that find the host locked
      * @throws Failure of kind LOCKED if another run holds the lock; names the holder and start time
      */
-    HostLock take(SshConnection connection, Optional<HostLock> before, String holder)
+    HostLock take(Connection connection, Optional<HostLock> before, String holder)
             throws Failure, InterruptedException {
         String machine =
                 before.map(HostLock::machine).orElse(connection.target().name());

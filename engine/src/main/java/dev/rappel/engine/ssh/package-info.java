@@ -1,5 +1,6 @@
 /**
- * SSH connections to hosts: authentication, host key verification and remote shells.
+ * SSH connections to hosts: authentication, host key verification and remote shells. A local connection runs the
+ * same shells as child processes.
  *
  * <p>This package follows the user's OpenSSH configuration, as reported by {@code ssh -G}, and
  * implements the protocol with SSHJ, whose types it never exposes. A failed connection is reported

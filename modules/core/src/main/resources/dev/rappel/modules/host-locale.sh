@@ -18,4 +18,6 @@ use_host_locale() {
       esac
     done < "$rappel_file"
   done
+  # On a local connection, commands are also looked up in the user's own PATH.
+  [ "$PATH" != "${rappel_script_path-}" ] || PATH=${rappel_local_path:-$PATH}
 } 2> /dev/null

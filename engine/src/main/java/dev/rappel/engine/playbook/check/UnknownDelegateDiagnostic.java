@@ -14,11 +14,9 @@ public final class UnknownDelegateDiagnostic {
     public static Diagnostic named(String name, SourceSpan place, Inventory inventory) {
         Diagnostic unknown =
                 Diagnostic.error(PlaybookErrorCode.UNKNOWN_DELEGATE, "the inventory has no host `" + name + "`", place);
-        return name.equals("localhost") || name.equals("127.0.0.1")
-                ? unknown.help("tasks run over SSH on inventory hosts; run local commands before or after" + " the run")
-                : DidYouMean.question(
-                                name, inventory.hosts().stream().map(Host::name).toList())
-                        .map(unknown::help)
-                        .orElse(unknown);
+        return DidYouMean.question(
+                        name, inventory.hosts().stream().map(Host::name).toList())
+                .map(unknown::help)
+                .orElse(unknown);
     }
 }

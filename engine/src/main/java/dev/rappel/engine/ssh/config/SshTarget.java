@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh.config;
 
 import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.OptionalInt;
  * @param becomePassword the sudo password; masked in all output
  * @param arguments ssh arguments, such as {@code -F file} or {@code -o Name=value}
  * @param timeout the connect timeout per hop
+ * @param local present if commands run on the control machine instead of over SSH
  */
 public record SshTarget(
         String name,
@@ -29,9 +31,33 @@ public record SshTarget(
         Optional<Value.Secret> password,
         Optional<Value.Secret> becomePassword,
         List<String> arguments,
-        Optional<Duration> timeout) {
+        Optional<Duration> timeout,
+        Optional<Local> local) {
+
+    /**
+     * The settings of a local connection.
+     *
+     * @param directory the working directory of commands
+     * @param exclusive whether a run locks the control machine
+     */
+    public record Local(Path directory, boolean exclusive) {}
+
     public SshTarget {
         arguments = List.copyOf(arguments);
+    }
+
+    /** Creates a target that is reached over SSH. */
+    public SshTarget(
+            String name,
+            String address,
+            OptionalInt port,
+            Optional<String> user,
+            Optional<String> keyFile,
+            Optional<Value.Secret> password,
+            Optional<Value.Secret> becomePassword,
+            List<String> arguments,
+            Optional<Duration> timeout) {
+        this(name, address, port, user, keyFile, password, becomePassword, arguments, timeout, Optional.empty());
     }
 
     /** Creates a target that specifies only an address. */
@@ -50,6 +76,26 @@ public record SshTarget(
 
     /** Returns a copy with different ssh arguments. */
     public SshTarget withArguments(List<String> newArguments) {
-        return new SshTarget(name, address, port, user, keyFile, password, becomePassword, newArguments, timeout);
+        return new SshTarget(
+                name, address, port, user, keyFile, password, becomePassword, newArguments, timeout, local);
+    }
+
+    /** Returns a copy whose commands run on the control machine. */
+    public SshTarget withLocal(Local settings) {
+        return new SshTarget(
+                name,
+                address,
+                port,
+                user,
+                keyFile,
+                password,
+                becomePassword,
+                arguments,
+                timeout,
+                Optional.of(settings));
+    }
+
+    public boolean isLocal() {
+        return local.isPresent();
     }
 }

@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.module.RunAs;
-import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +90,7 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
      *
      * @throws Failure of kind LOCKED if the login user cannot kill them
      */
-    public void kill(SshConnection connection) throws Failure, InterruptedException {
+    public void kill(Connection connection) throws Failure, InterruptedException {
         for (RunAs runAs : SudoShell.usersThatCanKill(connection, user)) {
             if (ProcessTree.kill(connection, runAs, shell)) {
                 return;

@@ -2,7 +2,7 @@ package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
-import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -76,7 +76,8 @@ public final class ProcessTree {
         }
         """;
 
-    private static final String KILL = FUNCTIONS + """
+    /** Kills the shell with PID $1, start time $2 and boot ID $3, and the script that it is running. */
+    static final String KILL = FUNCTIONS + """
         top=$1 start=$2 boot=$3
         same() {
           read -r now </proc/sys/kernel/random/boot_id && [ "$now" = "$boot" ] || return 1
@@ -125,8 +126,7 @@ public final class ProcessTree {
      *
      * @return whether the processes are gone
      */
-    public static boolean kill(SshConnection connection, RunAs runAs, ShellProcessId process)
-            throws InterruptedException {
+    public static boolean kill(Connection connection, RunAs runAs, ShellProcessId process) throws InterruptedException {
         AtomicBoolean gone = new AtomicBoolean();
         Thread killing = Thread.ofVirtual().start(() -> gone.set(killNow(connection, runAs, process)));
         // Opening a channel to a hung host can block for much longer than this timeout.
@@ -136,7 +136,7 @@ public final class ProcessTree {
         return gone.get();
     }
 
-    private static boolean killNow(SshConnection connection, RunAs runAs, ShellProcessId process) {
+    private static boolean killNow(Connection connection, RunAs runAs, ShellProcessId process) {
         try {
             RemoteShell shell = RemoteShell.open(connection, runAs);
             try {

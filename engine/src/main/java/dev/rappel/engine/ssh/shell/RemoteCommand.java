@@ -1,21 +1,17 @@
 package dev.rappel.engine.ssh.shell;
 
-import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.ssh.transport.CommandChannel;
+import dev.rappel.engine.ssh.transport.Connection;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import net.schmizz.sshj.connection.channel.OpenFailException;
-import net.schmizz.sshj.connection.channel.direct.Session;
-import net.schmizz.sshj.connection.channel.direct.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command running on an SSH channel. Separate threads drain stdout and stderr continuously, because the streams
+ * A command running on a host. Separate threads drain stdout and stderr continuously, because over SSH the streams
  * share one flow-control window and an unread stream would block the other.
  */
 public final class RemoteCommand {
@@ -28,13 +24,7 @@ public final class RemoteCommand {
      */
     private static final long MAX_BUFFERED_BYTES = 1024 * 1024;
 
-    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(20);
-
-    /** How long a closing channel may still count toward the host's session limit. */
-    private static final Duration CLOSE_GRACE = Duration.ofMillis(300);
-
-    private final Session.Command command;
-    private final OutputStream input;
+    private final CommandChannel command;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition dataArrived = lock.newCondition();
     private final PendingBytes out = new PendingBytes();
@@ -44,63 +34,20 @@ public final class RemoteCommand {
     /** The part of the remote window that is left unused, in bytes. */
     private volatile long reservedWindow;
 
-    private RemoteCommand(Session.Command command) {
+    private RemoteCommand(CommandChannel command) {
         this.command = command;
-        this.input = command.getOutputStream();
     }
 
     /** Starts a command and buffers its output. */
-    static RemoteCommand start(SshConnection connection, String commandLine) throws IOException, InterruptedException {
-        RemoteCommand exec = new RemoteCommand(channel(connection, commandLine));
-        exec.read(exec.command.getInputStream(), exec.out);
-        exec.read(exec.command.getErrorStream(), exec.err);
+    static RemoteCommand start(Connection connection, String commandLine) throws IOException, InterruptedException {
+        RemoteCommand exec = new RemoteCommand(connection.start(commandLine));
+        exec.read(exec.command.stdout(), exec.out);
+        exec.read(exec.command.stderr(), exec.err);
         return exec;
     }
 
-    /**
-     * Starts a command whose output the caller must read. Hosts allow about ten channels, including
-     * those still closing, so a refused channel is retried for several seconds, on an additional
-     * connection if necessary.
-     */
-    public static Session.Command channel(SshConnection connection, String commandLine)
-            throws IOException, InterruptedException {
-        long start = System.nanoTime();
-        long end = start + OPEN_TIMEOUT.toNanos();
-        long pause = 5;
-        while (true) {
-            try {
-                return connection
-                        .session(System.nanoTime() - start > CLOSE_GRACE.toNanos())
-                        .exec(commandLine);
-            } catch (OpenFailException e) {
-                if (System.nanoTime() - end > 0) {
-                    throw e;
-                }
-                Thread.sleep(pause);
-                pause = Math.min(500, pause * 2);
-            } catch (IOException e) {
-                throw unlessInterrupted(e);
-            } catch (IllegalStateException e) {
-                // SSHJ throws this when the connection has just been lost.
-                throw new IOException("the connection was lost", e);
-            }
-        }
-    }
-
-    /** Rethrows an interrupt that SSHJ has wrapped in an IOException. */
-    private static IOException unlessInterrupted(IOException failure) throws InterruptedException {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof InterruptedException) {
-                InterruptedException interrupted = new InterruptedException();
-                interrupted.initCause(failure);
-                throw interrupted;
-            }
-        }
-        return failure;
-    }
-
     private void read(InputStream stream, PendingBytes into) {
-        Thread.ofVirtual().start(() -> {
+        command.readerThreads().start(() -> {
             byte[] chunk = new byte[8 * 1024];
             try {
                 int count;
@@ -161,7 +108,7 @@ public final class RemoteCommand {
 
     /** Limits the data buffered on the host to the amount needed to saturate a fast network. */
     public void limitBufferedBytes() {
-        reservedWindow = Math.max(0, command.getRemoteWinSize() - MAX_BUFFERED_BYTES);
+        reservedWindow = Math.max(0, command.window() - MAX_BUFFERED_BYTES);
     }
 
     /**
@@ -182,12 +129,11 @@ public final class RemoteCommand {
             if (ended()) {
                 return sent;
             }
-            long window = Math.max(0, command.getRemoteWinSize() - reservedWindow);
+            long window = Math.max(0, command.window() - reservedWindow);
             int chunkSize = (int) Math.min(window, Math.min(CHUNK, length - sent));
             if (chunkSize > 0) {
                 try {
-                    input.write(bytes, sent, chunkSize);
-                    input.flush();
+                    command.write(bytes, sent, chunkSize);
                 } catch (IOException e) {
                     broken = true;
                     return sent;
@@ -240,10 +186,8 @@ public final class RemoteCommand {
     public void abandon() {
         Thread.ofVirtual().start(() -> {
             try {
-                for (Signal signal : Arrays.asList(Signal.TERM, Signal.KILL)) {
-                    if (!broken && command.isOpen() && !command.isEOF()) {
-                        command.signal(signal);
-                    }
+                if (!broken) {
+                    command.kill();
                 }
                 command.close();
             } catch (IOException e) {
@@ -260,7 +204,7 @@ public final class RemoteCommand {
      */
     public boolean endInput(Duration timeout) throws InterruptedException {
         try {
-            input.close();
+            command.closeInput();
         } catch (IOException e) {
             broken = true;
         }
@@ -271,7 +215,7 @@ public final class RemoteCommand {
     public void finish() {
         Thread.ofVirtual().start(() -> {
             try {
-                input.close();
+                command.closeInput();
                 command.close();
             } catch (IOException e) {
                 broken = true;

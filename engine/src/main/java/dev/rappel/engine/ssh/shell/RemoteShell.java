@@ -3,8 +3,8 @@ package dev.rappel.engine.ssh.shell;
 import dev.rappel.engine.module.FileStatusBatch;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
-import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ public final class RemoteShell {
     /** Scripts of at least this length are cached in the shell instead of being resent. */
     private static final int MIN_CACHED_LENGTH = 200;
 
-    private final SshConnection connection;
+    private final Connection connection;
     private final RunAs runAs;
     private final RemoteCommand exec;
     private final String nonce;
@@ -43,8 +43,7 @@ public final class RemoteShell {
     private boolean isKiller;
     private boolean unfinished;
 
-    private RemoteShell(
-            SshConnection connection, RunAs runAs, RemoteCommand exec, String nonce, ShellProcessId process) {
+    private RemoteShell(Connection connection, RunAs runAs, RemoteCommand exec, String nonce, ShellProcessId process) {
         this.connection = connection;
         this.runAs = runAs;
         this.exec = exec;
@@ -52,7 +51,7 @@ public final class RemoteShell {
         this.process = process;
     }
 
-    public static RemoteShell open(SshConnection connection, RunAs runAs) throws Failure, InterruptedException {
+    public static RemoteShell open(Connection connection, RunAs runAs) throws Failure, InterruptedException {
         RemoteCommand exec;
         try {
             exec = SudoShell.shell(connection, runAs);
@@ -118,12 +117,12 @@ public final class RemoteShell {
         }
     }
 
-    private static Failure noShell(SshConnection connection) {
+    private static Failure noShell(Connection connection) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "cannot open a shell on %s as %s"
                                 .formatted(connection.target().name(), connection.user()))
-                .help("try: " + connection.sshCommand() + " /bin/sh -c id");
+                .help("try: " + connection.commandPrefix() + "/bin/sh -c id");
     }
 
     /** Whether this shell can run another script. */
@@ -131,11 +130,15 @@ public final class RemoteShell {
         return usable && connection.isAlive() && !exec.ended();
     }
 
+    ShellProcessId process() {
+        return process;
+    }
+
     public RunAs privileges() {
         return runAs;
     }
 
-    public SshConnection connection() {
+    public Connection connection() {
         return connection;
     }
 

@@ -1,5 +1,7 @@
 package dev.rappel.engine.ssh.shell;
 
+import dev.rappel.engine.ssh.transport.Connection;
+
 /**
  * Shields every remote shell from settings in the login environment that would break it. Settings
  * that matter to task commands are preserved: proxies, {@code BASH_ENV}, functions such as {@code
@@ -53,4 +55,12 @@ public final class ShellEnvironmentReset {
         """;
 
     private ShellEnvironmentReset() {}
+
+    /** Returns {@link #RESET}. A local shell keeps its working directory, and saves {@code PATH} for user commands. */
+    static String script(Connection connection) {
+        return connection.target().isLocal()
+                ? "rappel_local_path=$PATH rappel_local_directory=$PWD\n" + RESET
+                        + "rappel_script_path=$PATH; cd \"$rappel_local_directory\"\n"
+                : RESET;
+    }
 }

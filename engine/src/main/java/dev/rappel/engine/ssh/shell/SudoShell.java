@@ -1,8 +1,8 @@
 package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
-import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
@@ -36,9 +36,6 @@ public final class SudoShell {
     /** The error that {@code env} prints when sudo is missing, in any language. */
     private static final Pattern NO_SUDO = Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
 
-    private static final String BECOME =
-            "exec " + ShellEnvironmentReset.ENV_PREFIX + " /bin/sh -s " + ShellProcessId.MARK;
-
     private SudoShell() {}
 
     /**
@@ -46,11 +43,17 @@ public final class SudoShell {
      * original {@code LC_ALL} as an argument. Variables are expanded by /bin/sh only, because the login shell may be
      * csh or fish.
      */
-    private static String sudoCommand(String user, String nonce) {
+    private static String sudoCommand(String user, String nonce, String shell) {
         return ("exec /bin/sh -c 'exec env LC_ALL=C \"$@\" \"${LC_ALL-}\"' sh"
                         + " sudo -H -S -p 'ask-%s' -u %s --"
                         + " /bin/sh -c 'echo ok-%s >&2; export RAPPEL_LC_ALL=\"$1\"; %s' sh")
-                .formatted(nonce, user, nonce, BECOME);
+                .formatted(nonce, user, nonce, shell);
+    }
+
+    /** A local shell has no mark: it has no sshd ancestor, so other runs would take it for an {@link OrphanedScript}. */
+    private static String shellCommand(Connection connection) {
+        String shell = "exec " + ShellEnvironmentReset.ENV_PREFIX + " /bin/sh -s";
+        return connection.target().isLocal() ? shell : shell + " " + ShellProcessId.MARK;
     }
 
     /** Returns an unguessable random token. */
@@ -61,35 +64,35 @@ public final class SudoShell {
     }
 
     /** Whether sudo is needed, that is, the target user differs from the login user. */
-    public static boolean needed(SshConnection connection, RunAs runAs) {
+    public static boolean needed(Connection connection, RunAs runAs) {
         return runAs.user().filter(user -> !user.equals(connection.user())).isPresent();
     }
 
     /** Whether the login user can kill this user's processes without sudo. */
-    public static boolean canKill(SshConnection connection, String user) {
+    public static boolean canKill(Connection connection, String user) {
         return user.equals(connection.user()) || connection.user().equals("root");
     }
 
     /** Returns the users that can kill this user's processes, least privileged first. */
-    public static List<RunAs> usersThatCanKill(SshConnection connection, String user) {
+    public static List<RunAs> usersThatCanKill(Connection connection, String user) {
         return canKill(connection, user)
                 ? List.of(RunAs.LOGIN)
                 : List.of(RunAs.of(user), RunAs.of("root")).stream().distinct().toList();
     }
 
     /** Starts a shell and applies {@link ShellEnvironmentReset} to it. */
-    public static RemoteCommand shell(SshConnection connection, RunAs runAs)
+    public static RemoteCommand shell(Connection connection, RunAs runAs)
             throws Failure, IOException, InterruptedException {
         RemoteCommand exec = start(connection, runAs);
-        byte[] reset = ShellEnvironmentReset.RESET.getBytes(StandardCharsets.US_ASCII);
+        byte[] reset = ShellEnvironmentReset.script(connection).getBytes(StandardCharsets.US_ASCII);
         int _ = exec.send(reset, reset.length, TIMEOUT);
         return exec;
     }
 
-    private static RemoteCommand start(SshConnection connection, RunAs runAs)
+    private static RemoteCommand start(Connection connection, RunAs runAs)
             throws Failure, IOException, InterruptedException {
         if (!needed(connection, runAs)) {
-            return RemoteCommand.start(connection, "exec /bin/sh -c '" + BECOME + "'");
+            return RemoteCommand.start(connection, "exec /bin/sh -c '" + shellCommand(connection) + "'");
         }
         String user = runAs.user().orElseThrow();
         if (!USER.matcher(user).matches()) {
@@ -97,7 +100,7 @@ public final class SudoShell {
                     .help("fix become_user");
         }
         String nonce = nonce();
-        RemoteCommand exec = RemoteCommand.start(connection, sudoCommand(user, nonce));
+        RemoteCommand exec = RemoteCommand.start(connection, sudoCommand(user, nonce, shellCommand(connection)));
         try {
             authenticate(exec, connection, user, nonce);
             return exec;
@@ -113,7 +116,7 @@ public final class SudoShell {
         ENDED
     }
 
-    private static void authenticate(RemoteCommand exec, SshConnection connection, String user, String nonce)
+    private static void authenticate(RemoteCommand exec, Connection connection, String user, String nonce)
             throws Failure, InterruptedException {
         byte[] ok = ("ok-" + nonce + "\n").getBytes(StandardCharsets.US_ASCII);
         byte[] ask = ("ask-" + nonce).getBytes(StandardCharsets.US_ASCII);
@@ -201,12 +204,12 @@ public final class SudoShell {
                 : "sudo reported: " + lines.getFirst();
     }
 
-    private static Failure refused(SshConnection connection, String user, String stderr) {
+    private static Failure refused(Connection connection, String user, String stderr) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "%s: sudo does not allow %s to run as %s"
                                 .formatted(connection.target().name(), connection.user(), user))
-                .help(help(connection.user(), user, connection.sshCommand(), stderr))
+                .help(help(connection.user(), user, connection.commandPrefix(), stderr))
                 .evidence(ShellQuoting.lastLines(stderr, 5));
     }
 
@@ -214,17 +217,17 @@ public final class SudoShell {
      * Suggests a fix based on sudo's output.
      *
      * @param login the login user
-     * @param sshCommand the ssh command for the host
+     * @param commandPrefix makes a command run on the host
      * @param stderr sudo's output; empty if it only prompted for a password
      */
-    static String help(String login, String user, String sshCommand, String stderr) {
+    static String help(String login, String user, String commandPrefix, String stderr) {
         if (stderr.contains("tty to run sudo")) {
             return "sudo requires a terminal; add this to the host's sudoers: Defaults:" + login + " !requiretty";
         }
         if (NO_SUDO.matcher(stderr).find()) {
             return "install sudo on the host, or log in as " + user + " (ansible_user)";
         }
-        String test = "%s sudo -n -u %s /bin/sh -c id".formatted(sshCommand, user);
+        String test = "%ssudo -n -u %s /bin/sh -c id".formatted(commandPrefix, user);
         if (stderr.contains("not in the sudoers") || stderr.contains("not allowed to")) {
             return "allow %s to run /bin/sh as %s in the host's sudoers; verify with: %s".formatted(login, user, test);
         }

@@ -16,7 +16,7 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 
 /** An authenticated SSH connection to a host. Thread-safe. */
-public final class SshConnection implements AutoCloseable {
+public final class SshConnection implements Connection {
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
 
     /** The highest round-trip time at which 1 MB in flight sustains 50 MB/s. */
@@ -61,7 +61,7 @@ public final class SshConnection implements AutoCloseable {
         this.sshCommand = sshCommand;
     }
 
-    /** Whether the host key has changed, in which case no password may be sent. */
+    @Override
     public boolean hasChangedHostKey() {
         return hostKeyChanged;
     }
@@ -71,13 +71,24 @@ public final class SshConnection implements AutoCloseable {
         return sshCommand;
     }
 
+    @Override
     public SshTarget target() {
         return target;
     }
 
-    /** Returns the login user. */
+    @Override
     public String user() {
         return user;
+    }
+
+    @Override
+    public String commandPrefix() {
+        return sshCommand + " ";
+    }
+
+    @Override
+    public CommandChannel start(String commandLine) throws IOException, InterruptedException {
+        return new SshCommandChannel(SshCommandChannel.open(this, commandLine));
     }
 
     public SSHClient client() {
@@ -124,7 +135,7 @@ public final class SshConnection implements AutoCloseable {
         }
     }
 
-    /** Whether the connection is usable. Becomes false shortly after the peer disappears. */
+    @Override
     public boolean isAlive() {
         return client.isConnected()
                 && client.isAuthenticated()
@@ -140,7 +151,7 @@ public final class SshConnection implements AutoCloseable {
         return before.isPresent() || responds() ? before : Optional.of(this);
     }
 
-    /** Whether the round-trip time is low. */
+    @Override
     public boolean hasLowLatency() throws InterruptedException {
         long began = System.nanoTime();
         return responds() && System.nanoTime() - began < LOW_LATENCY.toNanos();

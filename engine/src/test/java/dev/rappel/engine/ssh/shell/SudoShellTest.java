@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Failures by sudo's own words. */
 final class SudoShellTest {
     private static String help(String said) {
-        return SudoShell.help("ops", "root", "ssh ops@h1", said);
+        return SudoShell.help("ops", "root", "ssh ops@h1 ", said);
     }
 
     @Test

@@ -64,11 +64,16 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
 
     @Override
     public ObservationMethod<BootState> observe(ModuleCall<RebootArguments> call) {
-        return new ObservationMethod.Scripted<>(query(call.args().onlyIfNeeded()), BootState::read);
+        return new ObservationMethod.Direct<>(host -> readBootState(host, call.args().onlyIfNeeded()));
     }
 
     /** Reads a host's current boot state, for modules that build on a reboot. */
     public static BootState readBootState(HostAccess host, boolean needed) throws Failure, InterruptedException {
+        if (host.isLocal()) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot reboot " + host.name())
+                    .why("it has a local connection, so the reboot would kill this run")
+                    .help("run Rappel on another machine, and connect over SSH");
+        }
         return BootState.read(host.run(query(needed)));
     }
 

@@ -1,0 +1,65 @@
+package dev.rappel.engine.ssh.shell;
+
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.ssh.transport.ShellQuoting;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Kills the running scripts of a local connection when Rappel exits, even by SIGKILL. A busy shell does not notice that
+ * its input has ended, so an idle shell of the same user kills it from an exit trap. Thread-safe.
+ */
+public final class ShellReaper {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final Map<RunAs, RemoteCommand> reapers = new HashMap<>();
+
+    /** Registers a shell before its first script. The shell is closed if that fails. */
+    public synchronized void watch(RemoteShell shell) throws Failure, InterruptedException {
+        boolean watched = false;
+        try {
+            ShellProcessId id = shell.process();
+            send(
+                    reaperFor(shell),
+                    "rappel_shells=\"$rappel_shells %s,%s,%s\"\n".formatted(id.pid(), id.start(), id.boot()));
+            watched = true;
+        } catch (IOException e) {
+            throw Failure.of(
+                            Failure.Kind.UNREACHABLE,
+                            "cannot open a shell on "
+                                    + shell.connection().target().name())
+                    .why(String.valueOf(e.getMessage()))
+                    .cause(e);
+        } finally {
+            if (!watched) {
+                shell.close();
+            }
+        }
+    }
+
+    private RemoteCommand reaperFor(RemoteShell shell) throws Failure, IOException, InterruptedException {
+        RemoteCommand reaper = reapers.get(shell.privileges());
+        if (reaper == null || reaper.ended()) {
+            reaper = SudoShell.shell(shell.connection(), shell.privileges());
+            send(reaper, """
+                rappel_shells= rappel_kill=%s
+                trap 'for shell in $rappel_shells; do
+                  (IFS=,; set -- $shell; unset IFS; eval "$rappel_kill") >/dev/null 2>&1 &
+                done; wait' EXIT
+                """.formatted(ShellQuoting.quoted(ProcessTree.KILL)));
+            reapers.put(shell.privileges(), reaper);
+        }
+        return reaper;
+    }
+
+    private static void send(RemoteCommand reaper, String commands) throws IOException, InterruptedException {
+        byte[] bytes = commands.getBytes(StandardCharsets.UTF_8);
+        if (reaper.send(bytes, bytes.length, TIMEOUT) < bytes.length) {
+            throw new IOException("the shell exited");
+        }
+    }
+}
