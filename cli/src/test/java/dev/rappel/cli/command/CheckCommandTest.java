@@ -162,7 +162,7 @@ final class CheckCommandTest {
             ansible_port=99999
             ansible_host="{{ address }}"
             [control]
-            localhost ansible_connection=local
+            localhost ansible_connection=docker
             """).toString();
         Answer alone = rappel("check", hosts);
         assertThat(alone.code()).isEqualTo(65);
