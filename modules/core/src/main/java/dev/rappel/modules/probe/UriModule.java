@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.JsonValues;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.RequestTarget;

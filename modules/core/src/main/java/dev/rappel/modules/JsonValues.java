@@ -1,6 +1,7 @@
-package dev.rappel.modules.probe;
+package dev.rappel.modules;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -10,23 +11,35 @@ import dev.rappel.engine.value.Value;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.StreamSupport;
 
 /** Converts between playbook values and JSON. */
-final class JsonValues {
+public final class JsonValues {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private JsonValues() {}
 
     /** Parses JSON; returns {@code Value.Nothing} if the text is invalid. */
-    static Value read(String text) {
+    public static Value read(String text) {
         try {
             JsonNode node = MAPPER.readTree(text);
             return node == null ? new Value.Nothing() : value(node);
         } catch (JsonProcessingException e) {
             return new Value.Nothing();
+        }
+    }
+
+    /** Parses a text that is exactly one JSON value; returns empty for any other text. */
+    public static Optional<Value> parse(String text) {
+        try {
+            JsonNode node = MAPPER.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(text);
+            return node.isMissingNode() ? Optional.empty() : Optional.of(value(node));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
         }
     }
 
@@ -56,7 +69,7 @@ final class JsonValues {
     }
 
     /** Serializes a value as JSON, revealing its secrets. */
-    static String write(Value value) {
+    public static String write(Value value) {
         return node(value).toString();
     }
 

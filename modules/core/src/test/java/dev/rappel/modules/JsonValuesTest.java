@@ -1,4 +1,4 @@
-package dev.rappel.modules.probe;
+package dev.rappel.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
