@@ -28,7 +28,8 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule file = boundary(
             "modules.file",
-            "BlockinfileModule CopyModule FileModule FileSpecs FindModule GetUrlModule LineinfileModule PlannedLink"
+            "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleStatModule AnsibleTemplateModule"
+                    + " BlockinfileModule CopyModule FileModule FileSpecs FindModule GetUrlModule LineinfileModule PlannedLink"
                     + " ReplaceModule SlurpModule StatModule TemplateModule UnarchiveModule");
 
     @ArchTest

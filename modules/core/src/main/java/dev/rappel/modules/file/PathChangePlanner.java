@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
@@ -21,13 +22,46 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Plans the changes that {@code file} makes to a path, and their rollback. */
-record PathChangePlanner(HostPath path, FileArguments args) {
+public record PathChangePlanner(HostPath path, FileArguments args) {
     private static final int DEFAULT_MODE = 0755;
 
     /** The maximum number of entries whose permissions are recorded for rollback. */
     private static final int MAX_RECORDED_ENTRIES = 2000;
 
-    Change<PathState> diff(PathState state) {
+    /** Plans the removal of a path. */
+    public static PathChangePlanner removal(HostPath path) {
+        return of(path, Optional.of(FileArguments.State.ABSENT), Optional.empty(), Optional.empty());
+    }
+
+    /** Plans a link that may replace a file, with the owner and group that the state requests. */
+    public static PathChangePlanner link(HostPath path, String target) {
+        return of(path, Optional.of(FileArguments.State.LINK), Optional.of(target), Optional.empty());
+    }
+
+    /** Plans the mode of an existing path, with the owner and group that the state requests. */
+    public static PathChangePlanner permissions(HostPath path, int mode) {
+        return of(path, Optional.empty(), Optional.empty(), Optional.of(new FileMode(mode)));
+    }
+
+    private static PathChangePlanner of(
+            HostPath path, Optional<FileArguments.State> state, Optional<String> target, Optional<FileMode> mode) {
+        return new PathChangePlanner(
+                path,
+                new FileArguments(
+                        path.text(),
+                        state,
+                        target,
+                        Optional.empty(),
+                        Optional.empty(),
+                        mode,
+                        /* recurse= */ false,
+                        /* force= */ true,
+                        /* follow= */ true,
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    public Change<PathState> diff(PathState state) {
         if (state.place().isEmpty()) {
             return FileOwnership.unpredictable(path).blocked();
         }
@@ -272,7 +306,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         return owner + state.group().map(g -> ":" + g.gid()).orElse("");
     }
 
-    Undo undo(PathState before) {
+    public Undo undo(PathState before) {
         if (args.kind() == FileArguments.State.TOUCH && before.at() instanceof PathEntry.Absent) {
             return empty().undo(before);
         }

@@ -24,6 +24,20 @@ public record PythonPattern(Pattern java) {
         return of(argument, written, 0);
     }
 
+    /** Syntax that Java would accept with another meaning: verbose mode, disabling multiline mode, octal escapes, \v. */
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*(\\(\\?[a-z]*(?:x|-[a-z]*m)|\\\\[1-7][0-7]{2}|\\\\v|\\{,})");
+
+    /** Compiles an expression with additional flags, and rejects syntax that Java would interpret differently. */
+    public static Pattern exact(String argument, String written, int flags) {
+        Matcher unsupported = UNSUPPORTED.matcher(written);
+        if (unsupported.find()) {
+            throw new IllegalArgumentException("`%s` uses `%s`, which is not supported; write the expression without it"
+                    .formatted(argument, unsupported.group(1)));
+        }
+        return of(argument, written, flags).java();
+    }
+
     /** Compiles an expression with additional {@link Pattern} flags. */
     public static PythonPattern of(String argument, String written, int flags) {
         try {

@@ -5,8 +5,6 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.file.path.FileOwnership;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Arguments of {@code replace}, with Ansible's names and semantics. */
 public record ReplaceArguments(
@@ -38,31 +36,9 @@ public record ReplaceArguments(
         @FlattenedRecord FileOwnership ownership)
         implements TextEditArguments {
 
-    private static final String SECTION = "subsection";
-
-    /** Syntax that Java would accept with another meaning: verbose mode, disabling multiline mode, octal escapes, \v. */
-    private static final Pattern UNSUPPORTED =
-            Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*(\\(\\?[a-z]*(?:x|-[a-z]*m)|\\\\[1-7][0-7]{2}|\\\\v|\\{,})");
-
     public ReplaceArguments {
         var _ = new EditedFileArguments(path, false, validate, ownership);
-        substitution(regexp, replace).check();
-        after.ifPresent(written -> compile("after", written, Pattern.DOTALL));
-        before.ifPresent(written -> compile("before", written, Pattern.DOTALL));
-    }
-
-    private static Pattern compile(String argument, String written, int flags) {
-        Matcher unsupported = UNSUPPORTED.matcher(written);
-        if (unsupported.find()) {
-            throw new IllegalArgumentException("`%s` uses `%s`, which is not supported; write the expression without it"
-                    .formatted(argument, unsupported.group(1)));
-        }
-        return PythonPattern.of(argument, written, flags | Pattern.UNICODE_CHARACTER_CLASS)
-                .java();
-    }
-
-    private static Substitution substitution(String regexp, Optional<String> replace) {
-        return new Substitution(compile("regexp", regexp, Pattern.MULTILINE), replace.orElse(""));
+        var _ = new TextReplacement(regexp, replace.orElse(""), after.orElse(""), before.orElse(""));
     }
 
     @Override
@@ -97,18 +73,9 @@ public record ReplaceArguments(
 
     @Override
     public String edit(String text) {
-        String start = after.orElse("");
-        String end = before.orElse("");
-        String body = start.isEmpty() || end.isEmpty() ? ".*" : ".*?";
-        // Without the anchor, a `before` that does not match would take quadratic time.
-        String anchor = start.isEmpty() ? "\\A" : start;
-        Matcher section = compile("after", anchor + "(?P<" + SECTION + ">" + body + ")" + end, Pattern.DOTALL)
-                .matcher(text);
-        if (!section.find() || section.group(SECTION) == null) {
-            return text;
-        }
-        return text.substring(0, section.start(SECTION))
-                + substitution(regexp, replace).apply(section.group(SECTION))
-                + text.substring(section.end(SECTION));
+        return new TextReplacement(regexp, replace.orElse(""), after.orElse(""), before.orElse(""))
+                .apply(text)
+                .map(Substitution.Result::text)
+                .orElse(text);
     }
 }

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Replaces every match of a pattern, like Python's {@code re.sub}. */
-record Substitution(Pattern pattern, String replacement) {
+public record Substitution(Pattern pattern, String replacement) {
     /** An escape in a replacement. The groups are an octal code, a group number, a group name and any other character. */
     private static final Pattern ESCAPE =
             Pattern.compile("\\\\(?:(0[0-7]{0,2}|[1-3][0-7]{2})|([1-9][0-9]?)|g<(\\w+)>|(.?))", Pattern.DOTALL);
@@ -15,30 +15,36 @@ record Substitution(Pattern pattern, String replacement) {
             Map.of("a", "\007", "b", "\b", "f", "\f", "n", "\n", "r", "\r", "t", "\t", "v", "\013", "\\", "\\");
 
     /** Throws {@link IllegalArgumentException} if the replacement has an invalid escape or group reference. */
-    void check() {
+    public void check() {
         Matcher empty =
                 Pattern.compile(pattern.pattern() + "|", pattern.flags()).matcher("");
         var _ = empty.find();
         var _ = expand(empty);
     }
 
-    String apply(String text) {
+    /** The text after a substitution, and the number of matches. */
+    public record Result(String text, int count) {}
+
+    Result apply(String text) {
         Matcher plain = pattern.matcher(text);
         // After an empty match, Python tries a longer one at the same position, whereas Java skips a character.
         Matcher advancing = Pattern.compile("(?:" + pattern.pattern() + ")(?!\\G)", pattern.flags())
                 .matcher(text);
         StringBuilder result = new StringBuilder();
         int position = 0;
+        int count = 0;
         Matcher match = plain;
         while (match.find(position)) {
             result.append(text, position, match.start()).append(expand(match));
+            count++;
             position = match.end();
             match = match.start() == position ? advancing : plain;
         }
-        return result.append(text, position, text.length()).toString();
+        return new Result(result.append(text, position, text.length()).toString(), count);
     }
 
-    private String expand(Matcher match) {
+    /** Returns the replacement for one match. */
+    public String expand(Matcher match) {
         return ESCAPE.matcher(replacement).replaceAll(escape -> Matcher.quoteReplacement(resolve(escape, match)));
     }
 

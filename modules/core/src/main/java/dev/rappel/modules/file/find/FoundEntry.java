@@ -3,6 +3,7 @@ package dev.rappel.modules.file.find;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.ModeFields;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -31,10 +32,6 @@ record FoundEntry(List<String> attributes, String user, String group, String pat
     }
 
     private static final List<Column> COLUMNS = List.of(Column.values());
-
-    /** The result fields of the twelve mode bits, highest first. Ansible has none for the sticky bit. */
-    private static final List<String> MODE_FIELDS =
-            List.of("isuid", "isgid", "", "rusr", "wusr", "xusr", "rgrp", "wgrp", "xgrp", "roth", "woth", "xoth");
 
     private String get(Column column) {
         return attributes.get(COLUMNS.indexOf(column));
@@ -80,7 +77,6 @@ record FoundEntry(List<String> attributes, String user, String group, String pat
         int mode = Integer.parseInt(get(Column.MODE), 8);
         ResultBuilder result = new ResultBuilder()
                 .put("path", root.in(path).text())
-                .put("mode", "%04o".formatted(mode))
                 .put("isreg", is("f"))
                 .put("isdir", is("d"))
                 .put("islnk", is("l"))
@@ -96,11 +92,7 @@ record FoundEntry(List<String> attributes, String user, String group, String pat
         for (FindArguments.Timestamp timestamp : FindArguments.Timestamp.values()) {
             result.put(timestamp.name().toLowerCase(Locale.ROOT), decimal(time(timestamp)));
         }
-        for (int i = 0; i < MODE_FIELDS.size(); i++) {
-            if (!MODE_FIELDS.get(i).isEmpty()) {
-                result.put(MODE_FIELDS.get(i), (mode & (04000 >> i)) != 0);
-            }
-        }
+        ModeFields.put(result, mode);
         return result.fields();
     }
 }

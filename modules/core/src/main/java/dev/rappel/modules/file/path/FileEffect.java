@@ -43,6 +43,12 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
      */
     record PermissionsSetRecursively(HostPath directory, String owner) implements OnPath {}
 
+    /** The owner and group of a symbolic link itself were set. */
+    record LinkOwnerSet(HostPath path, PathEntry.Owned permissions) implements OnPath {}
+
+    /** Existing entries at or below a canonical path may have been changed, but none was created or removed. */
+    record Modified(HostPath path) implements OnPath {}
+
     record Removed(HostPath path) implements OnPath {}
 
     /** A file was validated at a temporary path and then moved into place. */

@@ -40,6 +40,14 @@ public record FileOwnership(
         group.ifPresent(g -> check("group", g));
     }
 
+    /** Requests exactly these permissions, for a state from {@link PathState#requesting}. */
+    public static FileOwnership of(PathEntry.Owned owned) {
+        return new FileOwnership(
+                Optional.of(Long.toString(owned.uid())),
+                Optional.of(Long.toString(owned.gid())),
+                Optional.of(new FileMode(owned.mode())));
+    }
+
     private static void check(String argument, String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("`" + argument + "` must be a single name or ID, not `" + name + "`");

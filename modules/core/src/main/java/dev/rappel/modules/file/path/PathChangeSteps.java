@@ -141,6 +141,11 @@ public final class PathChangeSteps {
         done
         """;
 
+    /** Whether the step runs a task's validation command. */
+    public static boolean isValidation(Step step) {
+        return step instanceof Step.Run(Script script) && script.text().equals(VALIDATE);
+    }
+
     public static Step run(String text, String... parameters) {
         return run(DEADLINE, text, parameters);
     }

@@ -14,7 +14,7 @@ public final class PathPrediction {
     private final HostPath written;
     private final boolean follow;
     private final List<Act> done = new ArrayList<>();
-    private final Map<String, PathEntry> waiting = new HashMap<>();
+    private final Map<String, Upload> waiting = new HashMap<>();
     private final Optional<PathEntry.Owned> first;
     private HostPath path;
     private PathState state;
@@ -55,6 +55,15 @@ public final class PathPrediction {
                         || act.place().startsWith(directory.text() + "/")
                         || act.effects(FileEffect.Unpacked.class)
                                 .anyMatch(archive -> archive.directory().isIn(directory)));
+    }
+
+    /** Whether an act may change paths that it does not name, as a command, a package or a service may. */
+    public static boolean mayChangeAnyPath(Act act) {
+        return act.kind().changes()
+                && act.effects(FileEffect.class).findAny().isEmpty()
+                && act.steps().stream()
+                        .noneMatch(step -> step instanceof Step.Put(Upload file)
+                                && file.target().equals(act.subject()));
     }
 
     private void act(Act act) {
@@ -125,12 +134,23 @@ public final class PathPrediction {
                 markWritable(
                         state.above().path().isIn(place(act, directory.text())) && owner.split(":", -1)[0].equals(me));
             }
+            case FileEffect.LinkOwnerSet(HostPath link, var permissions) -> {
+                if (state.at() instanceof PathEntry.Link
+                        && place(act, link.text()).equals(path)) {
+                    state = state.at(state.at().with(permissions));
+                }
+            }
+            case FileEffect.Modified(HostPath modified) -> {
+                if (path.isIn(modified) && !(state.at() instanceof PathEntry.Absent)) {
+                    state = state.place(Optional.empty());
+                }
+            }
             case PlannedLink(String link, String target) -> link(new HostPath(link), place(act, link), target);
             case FileEffect.Removed(HostPath gone) -> applyRemoval(gone, place(act, gone.text()));
             case FileEffect.Moved(HostPath from, HostPath to) -> {
-                PathEntry fresh = waiting.get(from.text());
+                Upload fresh = waiting.get(from.text());
                 if (fresh != null && place(act, to.text()).equals(path)) {
-                    state = state.at(fresh);
+                    state = state.at(uploaded(fresh));
                 }
             }
         }
@@ -190,16 +210,19 @@ public final class PathPrediction {
     }
 
     private void put(Act act, Upload upload) {
+        waiting.put(upload.target(), upload);
+        if (place(act, upload.target()).equals(path)) {
+            state = state.at(uploaded(upload));
+        }
+    }
+
+    private PathEntry uploaded(Upload upload) {
         PathEntry.Owned own = state.own(Integer.parseInt(upload.mode(), 8));
-        PathEntry.RegularFile file = new PathEntry.RegularFile(
+        return new PathEntry.RegularFile(
                 upload.owner().map(ids -> ids(own, ids)).orElse(own),
                 upload.content().size(),
                 Optional.of(upload.content().sha256()),
                 new UploadedContent(upload.content()).text());
-        waiting.put(upload.target(), file);
-        if (place(act, upload.target()).equals(path)) {
-            state = state.at(file);
-        }
     }
 
     /** Applies the creation of a directory, including missing parents with the same permissions. */

@@ -34,7 +34,7 @@ public record PathQuery(
      * The maximum size of a file for which a line diff is shown. A larger diff would be too long to read and costly
      * to transfer.
      */
-    static final int TEXT_LIMIT = 256 * 1024;
+    public static final int TEXT_LIMIT = 256 * 1024;
 
     /** Free disk space is checked only for files of at least this size. */
     private static final int LARGE = 1_000_000;

@@ -83,6 +83,12 @@ public record PathState(
         return new PathState(place, at, other, me, owner, group, within, withinCut, withinLater, source);
     }
 
+    /** Returns a copy in which the task requests this owner and group. */
+    public PathState requesting(PathEntry.Owned owned) {
+        Optional<Account> account = Optional.of(new Account(owned.uid(), owned.gid(), owned.user(), owned.group()));
+        return new PathState(place, at, above, me, account, account, within, withinCut, withinLater, source);
+    }
+
     public PathState settled() {
         return new PathState(place, at, above, me, owner, group, List.of(), false, false, source);
     }

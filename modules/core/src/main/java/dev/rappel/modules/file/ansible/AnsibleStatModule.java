@@ -1,0 +1,103 @@
+package dev.rappel.modules.file.ansible;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.ExpandedPath;
+import dev.rappel.modules.file.path.FileOwnership;
+import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathPrediction;
+import dev.rappel.modules.file.path.PathQuery;
+import dev.rappel.modules.file.path.PathState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Ansible's {@code stat}. A plan knows the result if earlier acts leave the path alone or remove it. It cannot know the
+ * inode and times of a path that they create or change, nor anything after a command or a package installation.
+ */
+public final class AnsibleStatModule implements ReadOnlyModule<AnsibleStatArguments, AnsibleStatModule.State> {
+    public static final ModuleSpec<AnsibleStatArguments> SPEC = ModuleSpec.of(
+            "ansible.builtin.stat", AnsibleStatArguments.class, "Reports the attributes of a path on the host.", """
+            - stat: {path: /srv/app}
+              register: app
+            """);
+
+    private static final String SCRIPT = ScriptFactory.text(AnsibleStatModule.class, "stat.sh");
+
+    /**
+     * @param snapshot empty for the empty path, which never exists
+     * @param fields empty if they are known only after earlier tasks have run
+     */
+    record State(Optional<PathSnapshot> snapshot, Optional<Value.MapValue> fields) {}
+
+    @Override
+    public ModuleSpec<AnsibleStatArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<AnsibleStatArguments> call) {
+        AnsibleStatArguments args = call.args();
+        if (args.path().isEmpty()) {
+            return new ObservationMethod.Known<>(new State(Optional.empty(), Optional.of(StatFields.MISSING)));
+        }
+        return ExpandedPath.observe(List.of(args.path()), call.texts("environment", args.environment()), paths -> {
+            ExpandedPath path = paths.getFirst();
+            boolean follow = args.follow() || path.endsWithSlash();
+            PathQuery query = new PathQuery(path.location(), follow, Optional.empty(), FileOwnership.ANY, false);
+            List<String> parameters = List.of(
+                    path.text(),
+                    args.follow() ? "-L" : "",
+                    args.getChecksum() ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum" : "",
+                    args.getMime() ? "1" : "0",
+                    args.getAttributes() ? "1" : "0");
+            return new PathSnapshot.Request(List.of(query), false, SCRIPT, parameters)
+                    .observe(
+                            args.deadline(),
+                            snapshot -> new State(
+                                    Optional.of(snapshot), Optional.of(StatFields.of(path.text(), snapshot, args))));
+        });
+    }
+
+    @Override
+    public State predict(State observed, ModuleCall<AnsibleStatArguments> call, List<Act> earlier) {
+        if (observed.snapshot().isEmpty()) {
+            return observed;
+        }
+        PathSnapshot before = observed.snapshot().get();
+        PathSnapshot after = before.after(earlier);
+        PathState state = after.states().values().iterator().next();
+        Optional<Value.MapValue> fields;
+        if (state.place().isEmpty() || earlier.stream().anyMatch(PathPrediction::mayChangeAnyPath)) {
+            fields = Optional.empty();
+        } else if (state.at() instanceof PathEntry.Absent) {
+            fields = Optional.of(StatFields.MISSING);
+        } else {
+            boolean same = before.states().values().iterator().next().place().equals(state.place())
+                    && !after.isTouched(state.place().get());
+            fields = observed.fields().filter(_ -> same);
+        }
+        return new State(observed.snapshot(), fields);
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<AnsibleStatArguments> call) {
+        return state.fields().isPresent()
+                ? new Change.None<>()
+                : new Change.Blocked<>(
+                        "earlier tasks may change " + call.args().path(), "run those first", Change.Lifted.BY_ACTS);
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<AnsibleStatArguments> call) {
+        return new ResultBuilder().put("stat", state.fields().orElseThrow()).fields();
+    }
+}

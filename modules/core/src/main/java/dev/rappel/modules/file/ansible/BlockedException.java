@@ -1,0 +1,33 @@
+package dev.rappel.modules.file.ansible;
+
+import dev.rappel.engine.module.Change;
+import dev.rappel.modules.file.path.FileOwnership;
+
+/** Ends the planning of a task that cannot run in the current state. */
+final class BlockedException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final String why;
+    private final String help;
+    private final Change.Lifted lifted;
+
+    /** Creates a blocker that a command or a package installation could remove. */
+    BlockedException(String why, String help) {
+        this(why, help, Change.Lifted.BY_PROGRAMS);
+    }
+
+    BlockedException(FileOwnership.Obstacle obstacle) {
+        this(obstacle.why(), obstacle.help(), obstacle.lifted());
+    }
+
+    BlockedException(String why, String help, Change.Lifted lifted) {
+        super(why, null, false, false);
+        this.why = why;
+        this.help = help;
+        this.lifted = lifted;
+    }
+
+    <S> Change<S> change() {
+        return new Change.Blocked<>(why, help, lifted);
+    }
+}

@@ -1,0 +1,15 @@
+package dev.rappel.modules.file.ansible;
+
+import dev.rappel.engine.module.ObservationMethod;
+import java.time.Duration;
+
+/** One of the ways to copy something to a host. */
+interface CopyOperation {
+    PathSnapshot.Request request();
+
+    void plan(PathPlan plan) throws BlockedException;
+
+    default ObservationMethod<PathModule.State<CopyOperation>> observe(Duration deadline) {
+        return request().observe(deadline, snapshot -> new PathModule.State<>(this, snapshot));
+    }
+}

@@ -1,0 +1,348 @@
+package dev.rappel.modules.file.ansible;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.HostLocale;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.PathChangePlanner;
+import dev.rappel.modules.file.path.FileEffect;
+import dev.rappel.modules.file.path.FileOwnership;
+import dev.rappel.modules.file.path.FilePlacement;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.NearestParent;
+import dev.rappel.modules.file.path.NewContent;
+import dev.rappel.modules.file.path.PathChangeSteps;
+import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathPrediction;
+import dev.rappel.modules.file.path.PathQuery;
+import dev.rappel.modules.file.path.PathState;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Collects the acts of one task, their rollback and its result. Each operation sees the paths as the previous
+ * operations leave them, computes the exact permissions that Ansible would give them, and passes those to the planner
+ * of a native module.
+ */
+final class PathPlan {
+    /** Marks a field of the {@link #report} that is journalled but not registered. */
+    static final String INTERNAL_PREFIX = "_";
+
+    private static final String VALIDATE = ScriptFactory.text(PathPlan.class, "validate.sh");
+    private static final String BACKUP = ScriptFactory.text(PathPlan.class, "backup.sh");
+    private static final int SETGID = 02000;
+
+    private final PathSnapshot snapshot;
+    private final FileAttributes attributes;
+    private final SequencedMap<String, Value> environment;
+    private final List<Act> acts = new ArrayList<>();
+    private final List<Undo> undos = new ArrayList<>();
+    private final Set<String> unknownFields = new HashSet<>();
+    private final ResultBuilder result = new ResultBuilder();
+    private final ResultBuilder report = new ResultBuilder();
+
+    PathPlan(PathSnapshot snapshot, FileAttributes attributes, SequencedMap<String, Value> environment) {
+        this.snapshot = snapshot;
+        this.attributes = attributes;
+        this.environment = environment;
+    }
+
+    PathSnapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Returns the state of a path after the acts so far. */
+    PathState state(PathQuery query) throws BlockedException {
+        PathState state = PathPrediction.of(snapshot.state(query), query.path(), query.follow(), acts);
+        if (state.place().isEmpty()) {
+            throw new BlockedException(FileOwnership.unpredictable(query.path()));
+        }
+        return state;
+    }
+
+    /** Returns the canonical path. */
+    HostPath place(PathQuery query) throws BlockedException {
+        return state(query).place().orElseThrow();
+    }
+
+    /** Creates a directory and its missing parents, or sets the permissions of an existing one. */
+    void ensureDirectory(PathQuery query, Permissions permissions) throws BlockedException {
+        PathState state = state(query);
+        switch (state.at()) {
+            case PathEntry.Absent _ -> createDirectories(state, place(query), permissions);
+            case PathEntry.Directory _ -> setPermissions(query, permissions);
+            default ->
+                throw new BlockedException(
+                        query.path().text() + " already exists as " + state.at().noun(),
+                        "remove it in an earlier task, or correct the path");
+        }
+    }
+
+    /** Creates the missing parents of a path. */
+    void createParents(PathQuery query, Permissions permissions) throws BlockedException {
+        if (state(query).at() instanceof PathEntry.Absent) {
+            createDirectories(state(query), place(query).parent(), permissions);
+        }
+    }
+
+    private void createDirectories(PathState state, HostPath deepest, Permissions permissions) throws BlockedException {
+        if (!state.above().isDirectory()) {
+            throw new BlockedException(state.above().path().text() + " is not a directory", "correct the path");
+        }
+        List<HostPath> missing = deepest.missing(state.above().path()).reversed();
+        if (!missing.isEmpty() && !state.mayReplace()) {
+            throw new BlockedException(FileOwnership.unwritable(deepest, state));
+        }
+        boolean inherits = state.above().inheritedGroup().isPresent();
+        PathEntry.Owned initial = initial(state, 0777);
+        for (HostPath directory : missing) {
+            PathEntry.Owned owned =
+                    resolve(permissions, initial.mode(initial.mode() | (inherits ? SETGID : 0)), true, state);
+            add(
+                    Act.quiet(
+                                    Act.Kind.CREATE,
+                                    directory.text(),
+                                    "new directory, " + FileOwnership.describe(owned),
+                                    PathChangeSteps.directory(directory, owned))
+                            .withEffects(List.of(new FileEffect.DirectoryCreated(directory, owned))),
+                    new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_DIRECTORIES, directory.text()))));
+            inherits = NearestParent.isSetgid(owned);
+            initial = owned(
+                    state.own(initial.mode()),
+                    inherits ? owned.gid() : state.me().gid(),
+                    inherits ? owned.group() : state.me().group());
+        }
+    }
+
+    /** Returns the permissions that the kernel gives an entry that is created with this mode. */
+    PathEntry.Owned initial(PathState state, int mode) {
+        PathState.Account group = state.above().inheritedGroup().orElse(state.me());
+        return owned(state.own(mode & ~snapshot.umask()), group.gid(), group.group());
+    }
+
+    private static PathEntry.Owned owned(PathEntry.Owned base, long gid, String group) {
+        return new PathEntry.Owned(base.uid(), gid, base.user(), group, base.mode());
+    }
+
+    /** Applies permissions, provided that the owner and group exist. */
+    PathEntry.Owned resolve(Permissions permissions, PathEntry.Owned before, boolean directory, PathState state)
+            throws BlockedException {
+        Optional<FileOwnership.Obstacle> unknown = attributes.accounts().obstacle(state);
+        if (unknown.isPresent()) {
+            throw new BlockedException(unknown.get());
+        }
+        return permissions.apply(before, directory, state, snapshot.umask());
+    }
+
+    /** Returns the permissions that a file has after its content is replaced, before the task's are applied. */
+    PathEntry.Owned inherited(PathState state) {
+        if (!(state.at() instanceof PathEntry.RegularFile file)) {
+            return initial(state, 0666);
+        }
+        // Only root can create a file for another user.
+        return state.me().uid() == 0 || state.me().uid() == file.owned().uid()
+                ? file.owned()
+                : initial(state, 0).mode(file.owned().mode());
+    }
+
+    /** Whether the path is a regular file with this content. */
+    boolean hasContent(PathQuery query, NewContent content) throws BlockedException {
+        return state(query).at() instanceof PathEntry.RegularFile file
+                && file.sha256().filter(content.sha256()::equals).isPresent();
+    }
+
+    /**
+     * Creates or replaces a file whose content differs.
+     *
+     * @param backupField the result field for the name of the backup
+     */
+    void write(PathQuery query, NewContent content, PathEntry.Owned owned, WriteOptions options, String backupField)
+            throws BlockedException {
+        PathState state = state(query).requesting(owned);
+        HostPath dest = query.follow() ? place(query) : query.path();
+        FilePlacement placement = new FilePlacement(
+                dest, content, FileOwnership.of(owned), FilePlacement.validation(options.validate()), true);
+        for (Act act : acts(placement.diff(state))) {
+            List<Step> steps = new ArrayList<>(act.steps());
+            steps.replaceAll(step -> PathChangeSteps.isValidation(step) ? validation(options, dest) : step);
+            if (options.backup() && !(state.at() instanceof PathEntry.Absent)) {
+                String backup = query.path().text() + "." + snapshot.uniqueSuffix();
+                steps.addFirst(PathChangeSteps.run(BACKUP, dest.text(), backup));
+                undos.add(new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, backup))));
+                report.put(backupField, backup);
+                unknownFields.add(backupField);
+            }
+            PathEntry.RegularFile file =
+                    new PathEntry.RegularFile(owned, content.size(), Optional.of(content.sha256()), content.text());
+            add(
+                    withSteps(act, steps).withAddedEffects(List.of(new FileEffect.Written(dest, file))),
+                    placement.undo(state));
+        }
+    }
+
+    private Step validation(WriteOptions options, HostPath dest) {
+        HostPath staged = dest.stagingPath();
+        Stream<String> parameters = Stream.concat(Stream.of(staged.text()), options.validation(staged).stream());
+        return new Step.Run(new Script(
+                HostLocale.script(environment.keySet()) + VALIDATE,
+                List.of(ScriptFactory.values(parameters)),
+                environment,
+                attributes.deadline()));
+    }
+
+    /**
+     * Sets the permissions of an existing entry. A link has only an owner and a group.
+     *
+     * @return whether they change
+     */
+    boolean setPermissions(PathQuery query, Permissions permissions) throws BlockedException {
+        PathState state = state(query);
+        PathEntry.Owned before = state.at().permissions().orElseThrow();
+        PathEntry.Owned owned = resolve(permissions, before, state.at() instanceof PathEntry.Directory, state);
+        return state.at() instanceof PathEntry.Link link
+                ? apply(query, state.requesting(owned), PathChangePlanner.link(query.path(), link.target()))
+                : apply(query, state.requesting(owned), PathChangePlanner.permissions(query.path(), owned.mode()));
+    }
+
+    /** Creates a symbolic link, or replaces a link or a regular file with it. */
+    void link(PathQuery query, String target, Permissions permissions) throws BlockedException {
+        PathState state = state(query);
+        PathEntry.Owned before =
+                state.at() instanceof PathEntry.Link link && link.target().equals(target)
+                        ? link.owned()
+                        : initial(state, 0777);
+        PathEntry.Owned owned = resolve(permissions, before, false, state).mode(0777);
+        var _ = apply(query, state.requesting(owned), PathChangePlanner.link(query.path(), target));
+    }
+
+    void remove(PathQuery query) throws BlockedException {
+        if (query.path().depth() <= 1) {
+            throw new BlockedException(
+                    "refusing to remove the top-level path " + query.path().text(),
+                    "specify a path below it",
+                    Change.Lifted.NEVER);
+        }
+        var _ = apply(query, state(query), PathChangePlanner.removal(query.path()));
+    }
+
+    private boolean apply(PathQuery query, PathState state, PathChangePlanner planner) throws BlockedException {
+        Change<PathState> change = planner.diff(state);
+        for (Act act : acts(change)) {
+            // The effect of a link does not include its owner.
+            List<FileEffect> effects = change instanceof Change.Some<PathState> some
+                            && some.promised().at() instanceof PathEntry.Link link
+                    ? List.of(new FileEffect.LinkOwnerSet(query.path(), link.owned()))
+                    : List.of();
+            add(act.withAddedEffects(effects), planner.undo(state));
+        }
+        return change instanceof Change.Some;
+    }
+
+    private static List<Act> acts(Change<PathState> change) throws BlockedException {
+        return switch (change) {
+            case Change.None<PathState> _ -> List.of();
+            case Change.Some<PathState> some -> some.acts();
+            case Change.Blocked<PathState>(String why, String help, var lifted) ->
+                throw new BlockedException(why, help, lifted);
+        };
+    }
+
+    void add(Act act, Undo undo) {
+        acts.add(withSteps(act, act.steps().stream().map(this::withDeadline).toList()));
+        undos.add(undo);
+    }
+
+    /** Appends a step to the latest act. */
+    void append(Step step) {
+        Act act = acts.removeLast();
+        acts.add(withSteps(
+                act,
+                Stream.concat(act.steps().stream(), Stream.of(withDeadline(step)))
+                        .toList()));
+    }
+
+    private Step withDeadline(Step step) {
+        return step instanceof Step.Run(Script script)
+                ? new Step.Run(
+                        new Script(script.text(), script.parameters(), script.environment(), attributes.deadline()))
+                : step;
+    }
+
+    private static Act withSteps(Act act, List<Step> steps) {
+        return new Act(
+                act.kind(),
+                act.subject(),
+                act.place(),
+                act.description(),
+                act.difference(),
+                false,
+                steps,
+                act.effects());
+    }
+
+    List<Act> acts() {
+        return List.copyOf(acts);
+    }
+
+    Undo undo() {
+        List<Step> steps = new ArrayList<>();
+        List<Step> tidy = new ArrayList<>();
+        for (Undo undo : undos.reversed()) {
+            if (!(undo instanceof Undo.Steps part)) {
+                return undo;
+            }
+            steps.addAll(part.steps());
+            tidy.addAll(part.tidy());
+        }
+        return new Undo.Steps(steps, List.of(), tidy);
+    }
+
+    /** The result fields that follow from the final state. */
+    ResultBuilder result() {
+        return result;
+    }
+
+    /** The result fields that describe the change; they override those of {@link #result}. */
+    ResultBuilder report() {
+        return report;
+    }
+
+    /** Declares a result field as known only after the change. */
+    void markUnknown(String field) {
+        unknownFields.add(field);
+    }
+
+    Set<String> unknownFields() {
+        return Set.copyOf(unknownFields);
+    }
+
+    /** Adds the type and permissions of a path to the result, if it exists. */
+    void describe(PathQuery query) throws BlockedException {
+        PathEntry entry = state(query).at();
+        entry.permissions()
+                .ifPresent(owned -> result.put("uid", owned.uid())
+                        .put("gid", owned.gid())
+                        .put("owner", owned.user())
+                        .put("group", owned.group())
+                        .put("mode", "0%03o".formatted(owned.mode())));
+        switch (entry) {
+            case PathEntry.RegularFile file -> result.put("state", "file").put("size", file.size());
+            case PathEntry.Link link ->
+                result.put("state", "link").put("size", link.target().getBytes(StandardCharsets.UTF_8).length);
+            case PathEntry.Directory _ -> result.put("state", "directory");
+            case PathEntry.Other _ -> result.put("state", "file").put("size", 0);
+            case PathEntry.Absent _ -> result.put("state", "absent");
+        }
+    }
+}

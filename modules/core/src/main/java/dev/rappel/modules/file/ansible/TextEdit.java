@@ -1,0 +1,38 @@
+package dev.rappel.modules.file.ansible;
+
+import dev.rappel.engine.value.Value;
+import java.util.Map;
+import java.util.Optional;
+
+/** The arguments of a module that edits a text file. */
+interface TextEdit {
+    /**
+     * @param text the new content
+     * @param message Ansible's summary, which is reported if the content changes
+     * @param fields further result fields
+     * @param applicable false if the file is left alone, including its permissions
+     */
+    record Outcome(String text, String message, Map<String, Value> fields, boolean applicable) {
+        Outcome(String text, String message) {
+            this(text, message, Map.of(), true);
+        }
+    }
+
+    EditedFile file();
+
+    /** Returns the message if a missing file needs no change. */
+    default Optional<String> missingFileMessage() {
+        return Optional.empty();
+    }
+
+    /** Whether a missing file is created. */
+    boolean create();
+
+    /** The result field for the name of the backup. */
+    default String backupField() {
+        return "backup_file";
+    }
+
+    /** Edits the content, which is empty for a missing file. Has no side effects. */
+    Outcome edit(Optional<String> content) throws BlockedException;
+}

@@ -1,0 +1,67 @@
+package dev.rappel.modules.file.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AnsibleFileModuleTest extends FileModulesFixture {
+    private final AnsibleFileModule file = new AnsibleFileModule();
+
+    @Test
+    void creates_parents_like_the_kernel() throws Exception {
+        sh("mkdir s; chmod 2775 s");
+        apply(file, "path: @/s/a/b, state: directory");
+        apply(file, "path: @/s/c/d, state: directory, mode: '750'");
+        assertThat(modes("s")).isEqualTo("a/b:d2755 a:d2755 c/d:d750 c:d750");
+    }
+
+    @Test
+    void recurses_with_a_symbolic_mode_and_through_links() throws Exception {
+        sh("mkdir -p d/e o; touch d/f d/x o/g far near; chmod 755 d/x; ln -s far hop;"
+                + " ln -s ../o d/l; ln -s ../hop d/m; ln -s ../near d/n; ln -s none d/z");
+        apply(file, "path: @/d, recurse: true, mode: 'u=rwX,g=rX,o='");
+        assertThat(modes("."))
+                .isEqualTo("d/e:d750 d/f:f640 d/l:l777 d/m:l777 d/n:l777 d/x:f750 d/z:l777 d:d750 far:f644"
+                        + " hop:l777 near:f640 o/g:f640 o:d750");
+    }
+
+    @Test
+    void defers_a_task_on_an_entry_whose_directory_changes_recursively() throws Exception {
+        sh("mkdir d; touch d/f");
+        List<Act> earlier = acts(file, "path: @/d, recurse: true, mode: '0700'", List.of());
+        assertThat(plan(file, "path: @/d/f, mode: '0644'", earlier)).isInstanceOf(Change.Blocked.class);
+    }
+
+    @Test
+    void links_and_sets_the_mode_of_the_target() throws Exception {
+        sh("touch t f; mkdir empty full; touch full/x");
+        assertThat(blocker(file, "path: @/l, src: none, state: link")).contains("does not exist");
+        assertThat(blocker(file, "path: @/f, src: t, state: link")).contains("refusing");
+        assertThat(blocker(file, "path: @/full, src: @/t, state: link, force: true"))
+                .contains("refusing");
+        apply(file, "path: @/l, src: t, state: link, mode: '0600'");
+        apply(file, "path: @/empty, src: @/t, state: link, force: true");
+        apply(file, "path: @/f, src: @/t, state: hard, force: true");
+        apply(file, "path: @/full, state: absent");
+        assertThat(modes(".")).isEqualTo("empty:l777 f:f600 l:l777 t:f600");
+    }
+
+    @Test
+    void touches_on_every_run() throws Exception {
+        apply(file, "path: @/t, state: touch, mode: g+w");
+        apply(file, "path: @/t, state: touch");
+        apply(file, "path: @/t, modification_time: '202001020304.05'");
+        assertThat(sh("date -r t '+%F %T'; stat -c %a t")).isEqualTo("2020-01-02 03:04:05\n664");
+    }
+
+    @Test
+    void evaluates_symbolic_modes() {
+        assertThat(new ModeExpression("u+s,g=u-w,o+t").apply(0640, false, 0)).isEqualTo(05640);
+        assertThat(new ModeExpression("+wX").apply(0400, true, 027)).isEqualTo(0711);
+        assertThatThrownBy(() -> new ModeExpression("0999")).hasMessageContaining("not a mode");
+    }
+}
