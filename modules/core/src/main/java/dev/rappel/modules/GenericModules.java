@@ -37,6 +37,7 @@ import dev.rappel.modules.query.GetentModule;
 import dev.rappel.modules.query.PackageFactsModule;
 import dev.rappel.modules.query.PingModule;
 import dev.rappel.modules.query.ServiceFactsModule;
+import dev.rappel.modules.system.LocaleGenModule;
 import dev.rappel.modules.systemd.SystemdModule;
 import dev.rappel.modules.systemd.SystemdSpec;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class GenericModules implements ModuleSource {
                 new ModuleRegistration(RebootModule.SPEC, RebootModule::new),
                 new ModuleRegistration(SysctlModule.SPEC, SysctlModule::new),
                 new ModuleRegistration(PackageModule.SPEC, PackageModule::new),
+                new ModuleRegistration(LocaleGenModule.SPEC, LocaleGenModule::new),
                 new ModuleRegistration(UserModule.SPEC, UserModule::new),
                 new ModuleRegistration(GroupModule.SPEC, GroupModule::new),
                 new ModuleRegistration(ControlSpecs.ASSERT, AssertModule::new),

@@ -102,7 +102,10 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
 
     @Override
     public ObservationMethod<User> observe(ModuleCall<UserArguments> call) {
-        UserArguments args = call.args();
+        return new ObservationMethod.Scripted<>(query(call.args()), UserModule::read);
+    }
+
+    private static Script query(UserArguments args) {
         Stream<Value> words = Stream.of(
                 new Value.Text("look"),
                 new Value.Text(args.name()),
@@ -113,7 +116,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                         args.group().stream(), args.groups().stream().flatMap(List::stream))
                 .map(Value.Text::new);
         Script script = Script.of(SCRIPT, TIMEOUT, Stream.concat(words, groups).toArray(Value[]::new));
-        return new ObservationMethod.Scripted<>(script.withImpact(Script.Impact.NONE), UserModule::read);
+        return script.withImpact(Script.Impact.NONE);
     }
 
     private static Value hash(UserArguments args) {
@@ -182,11 +185,27 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
 
     @Override
     public Change<User> diff(User state, ModuleCall<UserArguments> call) {
-        UserArguments args = call.args();
+        return diff(state, call.args(), Extras.NONE);
+    }
+
+    /**
+     * What Ansible's module adds to the native one.
+     *
+     * @param options more options for {@code useradd}, {@code usermod} or {@code userdel}, whichever runs
+     * @param home the skeleton and the umask of a new home directory; empty for the host's defaults
+     * @param acts the acts that follow the others
+     */
+    record Extras(List<String> options, List<String> home, List<Act> acts) {
+        static final Extras NONE = new Extras(List.of(), List.of(), List.of());
+    }
+
+    static Change<User> diff(User state, UserArguments args, Extras extras) {
         boolean wanted = args.state() == GroupArguments.State.PRESENT;
         List<Act> acts = wanted
-                ? present(state, args)
-                : state.entry().stream().map(entry -> removal(entry, args)).toList();
+                ? present(state, args, extras)
+                : state.entry().stream()
+                        .map(entry -> removal(entry, args, extras))
+                        .toList();
         if (acts.isEmpty()) {
             return new Change.None<>();
         }
@@ -202,26 +221,29 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         return new Change.Some<>(acts, state, UNKNOWN_UNTIL_APPLIED);
     }
 
-    private static Act removal(Entry entry, UserArguments args) {
+    private static Act removal(Entry entry, UserArguments args, Extras extras) {
         return act(
                 Act.Kind.REMOVE,
                 args,
                 "uid " + entry.uid() + (args.remove() ? ", with " + entry.home() : ""),
-                List.of(step(args, args.remove() ? "remove-all" : "remove")));
+                List.of(step(
+                        args,
+                        args.remove() ? "remove-all" : "remove",
+                        extras.options().toArray(String[]::new))));
     }
 
     private static Act act(Act.Kind kind, UserArguments args, String what, List<Step> steps) {
         return Act.quiet(kind, "user " + args.name(), what, steps.toArray(Step[]::new));
     }
 
-    private static Step step(UserArguments args, String what, String... additional) {
+    static Step step(UserArguments args, String what, String... additional) {
         return ScriptFactory.step(
                 SCRIPT,
                 Stream.concat(Stream.of(what, args.name()), Stream.of(additional))
                         .toArray(String[]::new));
     }
 
-    private static List<Act> present(User state, UserArguments args) {
+    private static List<Act> present(User state, UserArguments args, Extras extras) {
         Optional<Entry> now = state.entry();
         Options options = new Options();
         options.add("-u", "uid", now.map(e -> "" + e.uid()), args.uid().map(n -> "" + n));
@@ -243,11 +265,13 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             if (args.system()) {
                 options.words.add("-r");
             }
+            options.words.addAll(extras.options());
             steps.add(step(args, "new", options.words.toArray(String[]::new)));
             args.group().ifPresent(group -> options.texts.add("group " + group));
         } else {
             options.add("-g", "group", now.map(Entry::group), args.group());
             if (!options.words.isEmpty()) {
+                options.words.addAll(extras.options());
                 steps.add(step(args, "change", options.words.toArray(String[]::new)));
             }
         }
@@ -267,7 +291,9 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         String home = home(state, args);
         String ownership = args.name() + ":" + primaryGroup(state, args);
         if (args.createHome() && !state.home()) {
-            acts.add(Act.quiet(Act.Kind.CREATE, home, "new, " + ownership, step(args, "home", home)));
+            String[] parameters =
+                    Stream.concat(Stream.of(home), extras.home().stream()).toArray(String[]::new);
+            acts.add(Act.quiet(Act.Kind.CREATE, home, "new, " + ownership, step(args, "home", parameters)));
         }
         SshKeyGenerationArguments key = args.sshKey();
         if (key.generateSshKey() && state.sshKey().isEmpty()) {
@@ -280,6 +306,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                     key.sshKeyComment().orElse(""));
             acts.add(Act.quiet(Act.Kind.CREATE, key.in(home), "new, 0600, " + ownership, made));
         }
+        acts.addAll(extras.acts());
         return acts;
     }
 

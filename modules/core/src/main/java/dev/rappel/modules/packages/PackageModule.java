@@ -3,8 +3,6 @@ package dev.rappel.modules.packages;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
-import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -17,14 +15,10 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,11 +27,7 @@ import java.util.stream.Stream;
 public final class PackageModule implements Module<PackageArguments, PackagePlan> {
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SIMULATION_TIMEOUT = Duration.ofMinutes(10);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String CHANGES = "changes";
-    private static final String SCRIPT = ScriptFactory.text(PackageModule.class, "package-units.sh")
-            + ScriptFactory.text(PackageModule.class, "packages.sh");
-
     public static final ModuleSpec<PackageArguments> SPEC = ModuleSpec.of("package", PackageArguments.class, """
         Installs, upgrades or removes packages with the host's package manager: apt, dnf, \
         yum or zypper. The plan lists every changed package with its versions, as \
@@ -88,15 +78,18 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             String staleAfter,
             ModuleCall<PackageArguments> call,
             List<String> packages) {
+        Stream<String> parameters = Stream.of(what, call.args().state().word(), staleAfter);
+        return PackageTransaction.script(Stream.concat(parameters, packages.stream()), environment(call), deadline);
+    }
+
+    private static SequencedMap<String, Value> environment(ModuleCall<PackageArguments> call) {
         PackageArguments args = call.args();
         SequencedMap<String, Value> options = call.texts("environment", args.environment());
         args.installRecommends().ifPresent(wanted -> options.put("RECOMMENDS", new Value.Text("" + wanted)));
         if (args.purge()) {
             options.put("PURGE", new Value.Text("true"));
         }
-        Stream<String> parameters = Stream.of(what, args.state().word(), staleAfter);
-        return new Script(
-                SCRIPT, List.of(ScriptFactory.values(Stream.concat(parameters, packages.stream()))), options, deadline);
+        return options;
     }
 
     @Override
@@ -133,20 +126,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                     new PackagePlan(true, List.of(), Set.of(), Set.of()),
                     Set.of());
         }
-        PlannedPackageChanges changed = new PlannedPackageChanges(changes);
-        List<String> lines = new ArrayList<>(changed.lines());
-        List<Effect> effects = new ArrayList<>(List.of(changed));
-        state.units().interruptedBy(changes).forEach((unit, extent) -> {
-            effects.add(new Disruption(new Disruption.Unit(unit), extent));
-            if (extent == Disruption.Extent.LASTING) {
-                lines.add("stops " + unit);
-                effects.add(new PlannedUnitState(unit, false));
-            } else {
-                lines.add("may restart " + unit);
-            }
-        });
-        Act act = Act.quiet(changed.kind(), "packages", String.join("\n", lines), step)
-                .withAddedEffects(effects);
+        Act act = PackageTransaction.act(state, step);
         return new Change.Some<>(
                 List.of(act), new PackagePlan(true, List.of(), state.available(), state.configured()), Set.of(CHANGES));
     }
@@ -154,7 +134,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<PackageArguments> call, Act act)
             throws Failure, InterruptedException {
-        awaitLock(host, call);
+        PackageTransaction.awaitLock(host, Duration.ofSeconds(call.args().lockTimeout()));
         StepRunner.run(host, "the packages were not changed", act.steps());
         return new ResultBuilder()
                 .put(
@@ -166,28 +146,6 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                 .fields();
     }
 
-    /** Waits for the package lock, which automatic updates often hold. */
-    private static void awaitLock(HostAccess host, ModuleCall<PackageArguments> call)
-            throws Failure, InterruptedException {
-        Duration timeout = Duration.ofSeconds(call.args().lockTimeout());
-        Script busy = script("busy", QUERY_TIMEOUT, "", call, List.of()).withImpact(Script.Impact.NONE);
-        Countdown time = new Countdown(timeout);
-        while (true) {
-            String holder = host.run(busy).out().strip();
-
-            if (holder.isEmpty()) {
-                return;
-            }
-            if (time.isOver()) {
-                throw Failure.of(Failure.Kind.REFUSED, "the packages were not changed")
-                        .why(holder + " has held the package lock for at least " + timeout.toSeconds() + "s")
-                        .help("wait for it to finish, or raise `lock_timeout`");
-            }
-            host.reportProgress("waiting for " + holder + " " + time);
-            host.pause(POLL_INTERVAL);
-        }
-    }
-
     @Override
     public Undo undo(PackagePlan before, ModuleCall<PackageArguments> call, Change.Some<PackagePlan> change) {
         if (call.args().isAll()) {
@@ -196,19 +154,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         if (call.args().purge() && call.args().state() == PackageArguments.State.ABSENT) {
             return new Undo.Impossible("the packages' configuration is deleted");
         }
-        List<String> back = new ArrayList<>();
-        for (PackagePlan.Changed one : before.changes()) {
-            Optional<String> old = one.before().map(version -> one.name() + "=" + version);
-            if (old.filter(o -> !before.available().contains(o)).isPresent()) {
-                return new Undo.Impossible(
-                        "the host's repositories no longer provide " + old.get().replace("=", " "));
-            }
-            boolean kept = before.configured().contains(one.name());
-            back.add(old.map(spec -> one.after().isEmpty() ? "+" + spec : spec)
-                    .orElseGet(() ->
-                            (kept ? "~" : "-") + one.name() + "=" + one.after().orElseThrow()));
-        }
-        return new Undo.Steps(List.of(new Step.Run(script("back", call.args().deadline(), "", call, back))));
+        return PackageTransaction.undo(before, environment(call), call.args().deadline());
     }
 
     @Override

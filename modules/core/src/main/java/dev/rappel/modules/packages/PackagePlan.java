@@ -37,6 +37,10 @@ public record PackagePlan(
         this(root, changes, available, configured, false, PackageUnits.NONE);
     }
 
+    PackagePlan with(List<Changed> remaining) {
+        return new PackagePlan(root, remaining, available, configured, stale, units);
+    }
+
     PackagePlan with(PackageUnits predicted) {
         return new PackagePlan(root, changes, available, configured, stale, predicted);
     }

@@ -64,12 +64,12 @@ change) # options of usermod
 password) # hash; never an argument of a program, which all users could see
   keep && printf '%s:%s\n' "$n" "$1" | chpasswd -e
   ;;
-home) # folder
+home) # folder, then perhaps the skeleton and a umask
   [ ! -d "$1" ] || exit 0
   mkdir -p -- "${1%/*}/" && mkdir -m 700 -- "$1" || exit
-  [ ! -d /etc/skel ] || cp -R /etc/skel/. "$1" || exit
+  [ ! -d "${2:-/etc/skel}" ] || cp -R ${2:+--preserve=mode} -- "${2:-/etc/skel}/." "$1" || exit
   # As useradd(8) does it by login.defs(5), which SUSE has below /usr/etc.
-  mode=$(setting HOME_MODE) mask=$(setting UMASK)
+  mode=$(setting HOME_MODE) mask=${3:-$(setting UMASK)}
   [ -n "$mode" ] || mode=$(printf %o $((0777 & ~${mask:-022})))
   chown -R -h "$n:" "$1" && chmod "$mode" "$1" || exit
   ! command -v restorecon > /dev/null || restorecon -R "$1"
@@ -86,10 +86,10 @@ no-key) # file, whether its folder stays
   [ -n "$2" ] || rmdir -- "${1%/*}" 2>/dev/null || :
   ;;
 remove)
-  keep && userdel "$n"
+  keep && userdel "$@" "$n"
   ;;
 remove-all)
-  userdel -r "$n"
+  userdel -r "$@" "$n"
   ;;
 back) # number of the first group, its name, options of useradd and usermod
   gid=$1 g=$2
@@ -113,6 +113,13 @@ gone) # home, where it was made; whether the user stays
   forget
   # useradd makes an empty mailbox where CREATE_MAIL_SPOOL is set, as on RHEL.
   [ -s "/var/mail/$n" ] || rm -f "/var/mail/$n"
+  ;;
+keep) keep ;;
+age) # options of chage
+  exec chage "$@" "$n"
+  ;;
+home-back) # the old home, the new one
+  [ -e "$1" ] || [ ! -d "$2" ] || usermod -d "$1" -m "$n"
   ;;
 forget) forget ;;
 esac

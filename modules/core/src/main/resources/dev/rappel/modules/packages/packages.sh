@@ -1,6 +1,6 @@
 # Packages, with whichever tool the host has. $1 what to do, $2 state, $3 the age in seconds from which on the sources are
-# asked first, or nothing, then packages or *. RECOMMENDS and PURGE are the task's, where it has them. A plan and the
-# change that it shows come from the same commands, once as a simulation.
+# asked first, or nothing, then packages or *. RECOMMENDS, PURGE, DNF_OPTIONS and NO_DOWNGRADE are the task's, where it
+# has them. A plan and the change that it shows come from the same commands, once as a simulation.
 what=$1 state=$2 stale=$3
 shift 3
 set -f
@@ -94,6 +94,7 @@ apt() {
 # Runs dnf or yum. A simulation succeeds if it gets as far as the prompt, whatever errors it has printed on the way,
 # as it does for a repository with skip_if_unavailable.
 run_dnf() {
+  set -- "$@" ${DNF_OPTIONS-}
   [ "$1" = --assumeno ] || { "$tool" "$@"; return; }
   # yum 3 would save the declined transaction in /tmp.
   [ "$tool" != yum ] || set -- --setopt=autosavets=false "$@"
@@ -172,40 +173,35 @@ busy() {
 look_apt() {
   set -- -q
   if asks; then
-    # In a copy of what apt knows, so that a plan leaves no trace.
-    t=$(mktemp -d /var/tmp/rappel.XXXXXXXX) && trap 'rm -rf "$t"' EXIT && chmod 755 "$t" || exit
-    cp -a /var/lib/apt/lists "$t" 2>/dev/null
-    rm -rf "$t/lists/lock" "$t/lists/partial"
-    mkdir -p "$t/lists/partial"
-    set -- -q -o Dir::State::Lists="$t/lists" -o Dir::Cache::pkgcache="$t/all" -o Dir::Cache::srcpkgcache="$t/sources"
+    apt_copy_lists
+    set -- -q $apt_copy
     said=$(apt-get "$@" -o APT::Update::Error-Mode=any update 2>&1) || { printf '%s\n' "$said" >&2; exit 100; }
   fi
   # With the change's own words: what apt-get refuses then, such as packages on hold, it refuses now.
   plan=$(apt "$@" -s -y --allow-downgrades) || { rc=$?; printf '%s\n' "$plan" | grep -v '\.\.\.$' >&2; exit $rc; }
-  printf '%s\ncan be had\n' "$plan"
-  old=$(printf '%s\n' "$plan" | sed -n 's/^\(Inst\|Remv\|Purg\) \([^ ]*\) \[.*/\2/p')
-  [ -z "$old" ] || [ "$there" = ' *' ] || apt-cache "$@" madison $old
-  new=$(printf '%s\n' "$plan" | sed -n 's/^Inst \([^ ]*\) (.*/\1/p')
-  [ -z "$new" ] || dpkg-query -W -f 'state ${Package} ${db:Status-Status}\n' $new 2>/dev/null
+  apt_report "$plan" "$@"
 }
 refresh() {
   # Without being told to, dnf 5 and yum 3 keep metadata that has not expired.
   case $tool in
   zypper) zypper -q --non-interactive refresh ;;
-  dnf) dnf -q --refresh makecache ;;
-  yum) yum -q clean expire-cache && yum -q makecache ;;
+  dnf) dnf -q --refresh ${DNF_OPTIONS-} makecache ;;
+  yum) yum -q clean expire-cache && yum -q ${DNF_OPTIONS-} makecache ;;
   esac > /dev/null
 }
 look_dnf() {
   ! asks || refresh || exit
   plan=$(dnf_ --assumeno) || exit
+  case ${NO_DOWNGRADE-}/$plan in
+  true/*Downgrading:*) echo 'Error: a newer version is installed, and allow_downgrade is not set' >&2; exit 1 ;;
+  esac
   printf '%s\ncan be had\n' "$plan"
   # The table's rows, and what they replace: "NAME.ARCH VERSION" before dnf 5, and a whole row since.
   all=$(printf '%s\n' "$plan" | sed -n -e 's/^ \([A-Za-z0-9][^ ]*\).*/\1/p' \
     -e 's/^   *replacing  *\([^ ]*\)\.[^. ]* [^ ]* *$/\1/p' -e 's/^   *replacing  *\([^ ]*\).*/\1/p' | sort -u)
   [ -n "$all" ] || return 0
   rpm -q --qf 'rpm %{NAME} %|EPOCH?{%{EPOCH}:}:{}|%{VERSION}-%{RELEASE}\n' $all
-  [ "$there" = ' *' ] || $tool -q repoquery --showduplicates --qf '%{name} | %{evr}\n' $all 2>/dev/null
+  [ "$there" = ' *' ] || $tool -q ${DNF_OPTIONS-} repoquery --showduplicates --qf '%{name} | %{evr}\n' $all 2>/dev/null
 }
 look_zypper() {
   ! asks || refresh || exit
@@ -263,7 +259,7 @@ back() {
       case "$removed " in *" $n "*) ;; *) ! has "${n%%=*}" || verb=downgrade ;; esac
       # With a limit, restoring one kernel would remove another.
       # shellcheck disable=SC2086 # options
-      "$tool" -y --setopt=installonly_limit=0 $swap "$verb" "${n%%=*}-${n#*=}" || return
+      "$tool" -y --setopt=installonly_limit=0 ${DNF_OPTIONS-} $swap "$verb" "${n%%=*}-${n#*=}" || return
     done
     [ -z "$gone" ] || $tool -y remove $(echo "$gone" | tr = -)
     ;;
@@ -288,7 +284,7 @@ look/*)
   compare "$@"
   printf 'tool=%s\nme=%s\n' "$tool" "$(id -u)"
   case $tool in apt) look_apt ;; zypper) look_zypper ;; *) look_dnf ;; esac
-  case $tool in apt) package_units $tool $old ;; *) package_units $tool $all ;; esac
+  [ $tool = apt ] || package_units $tool $all
   exit 0
   ;;
 change/apt)

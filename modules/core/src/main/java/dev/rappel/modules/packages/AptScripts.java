@@ -1,0 +1,94 @@
+package dev.rappel.modules.packages;
+
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/** Builds the calls of {@code apt.sh}. */
+record AptScripts(ModuleCall<AptArguments> call) {
+    private static final String SCRIPT = PackageTransaction.FUNCTIONS + ScriptFactory.text(AptScripts.class, "apt.sh");
+
+    /** Returns the script that refreshes the package lists and prints their time before and after. */
+    static Script refresh(int attempts, int maxDelay, SequencedMap<String, Value> environment, Duration deadline) {
+        return new Script(
+                SCRIPT,
+                List.of(ScriptFactory.values(Stream.of("refresh", "" + attempts, "" + maxDelay))),
+                environment,
+                deadline);
+    }
+
+    Script refresh() {
+        return refresh(options().updateCacheRetries(), options().updateCacheRetryMaxDelay(), environment(), deadline());
+    }
+
+    /** Returns the simulation; with {@code refresh}, it uses a refreshed copy of the package lists. */
+    Script simulate(AptRequest request, boolean refresh) {
+        String attempts = refresh ? "" + options().updateCacheRetries() : "0";
+        String maxDelay = "" + options().updateCacheRetryMaxDelay();
+        boolean downgrade = options().force() || call.args().selection().allowDowngrade();
+        Script script = options().deb().isPresent()
+                ? script(
+                        AptRequest.options(call.args()),
+                        "simulate-deb",
+                        attempts,
+                        maxDelay,
+                        options().deb().get(),
+                        extraField(),
+                        "" + downgrade)
+                : script(request.arguments(call.args()), "simulate", attempts, maxDelay);
+        return script.withImpact(Script.Impact.NONE);
+    }
+
+    Script apply(AptRequest request) {
+        String policy = options().policyRcD().map(String::valueOf).orElse("");
+        String dpkgOptions =
+                "--" + options().dpkgOptions().replace(",", " --") + (options().force() ? " --force-all" : "");
+        return options().deb().isPresent()
+                ? script(
+                        AptRequest.options(call.args()),
+                        "apply-deb",
+                        policy,
+                        options().deb().get(),
+                        extraField(),
+                        dpkgOptions)
+                : script(request.arguments(call.args()), "apply", policy);
+    }
+
+    Script clean() {
+        return script(List.of("clean"), "apply", "");
+    }
+
+    Script restorePolicy() {
+        return script(List.of(), "restore-policy");
+    }
+
+    SequencedMap<String, Value> environment() {
+        return call.texts("environment", call.args().selection().environment());
+    }
+
+    Duration deadline() {
+        return call.args().selection().deadline();
+    }
+
+    private String extraField() {
+        return options().installRecommends().orElse(false) ? "Recommends" : "";
+    }
+
+    private AptOptions options() {
+        return call.args().options();
+    }
+
+    private Script script(List<String> aptArguments, String... parameters) {
+        List<Value> values = Stream.concat(Stream.of(parameters), aptArguments.stream())
+                // The URL of a package file may contain a password.
+                .map(word -> options().deb().equals(Optional.of(word)) ? call.text("deb", word) : new Value.Text(word))
+                .toList();
+        return new Script(SCRIPT, values, environment(), deadline());
+    }
+}

@@ -1,0 +1,100 @@
+package dev.rappel.modules.packages;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The state of a Debian host with respect to one {@code apt} task.
+ *
+ * @param request what is left to ask of apt-get
+ * @param plan the simulation of that request
+ * @param obsoleteFiles whether {@code autoclean} would delete anything
+ * @param outdated whether earlier tasks invalidate the simulation
+ */
+public record AptState(
+        DpkgDatabase database, AptRequest request, PackagePlan plan, boolean obsoleteFiles, boolean outdated) {
+    static final PackagePlan NO_CHANGES = new PackagePlan(true, List.of(), Set.of(), Set.of());
+
+    /** Parses a simulation. */
+    static AptState simulated(DpkgDatabase database, AptRequest request, ScriptResult reply) throws Failure {
+        PackagePlan plan = PackagePlan.read(reply);
+        List<PackagePlan.Changed> changes = new ArrayList<>(plan.changes());
+        // A package that an interrupted installation left unconfigured has no `Inst` line.
+        for (String name : request.named()) {
+            database.find(name)
+                    .filter(entry -> request.needsApt() && !entry.isInstalled() && !entry.isRemoved())
+                    .filter(_ ->
+                            changes.stream().noneMatch(change -> change.name().equals(name)))
+                    .map(entry -> Optional.of(entry.version()))
+                    .ifPresent(version -> changes.add(new PackagePlan.Changed(name, version, version)));
+        }
+        boolean obsoleteFiles = reply.out().lines().anyMatch(line -> line.startsWith("Del "));
+        return new AptState(database, request, plan.with(changes), obsoleteFiles, false);
+    }
+
+    /** Predicts the state after the acts of earlier tasks. */
+    AptState after(List<Act> earlier, AptArguments args) {
+        List<PackagePlan.Changed> made = earlier.stream()
+                .flatMap(act -> act.effects(PlannedPackageChanges.class))
+                .flatMap(effect -> effect.changes().stream())
+                .toList();
+        Set<String> marked = earlier.stream()
+                .flatMap(act -> act.effects(AptEffect.MarkedManual.class))
+                .flatMap(effect -> effect.names().stream())
+                .collect(Collectors.toSet());
+        boolean refreshed = AptEffect.LISTS_REFRESHED.isIn(earlier) || AptEffect.LISTS_CREATED.isIn(earlier);
+        DpkgDatabase predicted = (refreshed ? database.afterRefresh() : database).after(made, marked);
+        AptRequest left = AptRequest.of(args, predicted);
+        if (!left.needsApt() && args.options().deb().isEmpty()) {
+            return new AptState(predicted, left, NO_CHANGES, false, false);
+        }
+        List<PackagePlan.Changed> changes = plan.changes().stream()
+                .filter(change -> made.stream()
+                        .noneMatch(other -> other.name().equals(change.name())
+                                && other.after().equals(change.after())))
+                .toList();
+        boolean conflicts = !request.targets().containsAll(left.targets())
+                || changes.stream()
+                        .anyMatch(change ->
+                                made.stream().anyMatch(other -> other.name().equals(change.name())))
+                || (left.command().contains("autoremove") && !made.isEmpty());
+        boolean simulatedOnOldLists = refreshed && database.hasLists() && !needsRefresh(args, database);
+        boolean mayOfferMore = left.needsLists()
+                && (AptEffect.SOURCES_CHANGED.isIn(earlier) || (simulatedOnOldLists && changes.isEmpty()));
+        return new AptState(
+                predicted,
+                left,
+                plan.with(changes).with(plan.units().after(earlier)),
+                obsoleteFiles,
+                conflicts || mayOfferMore);
+    }
+
+    /** Whether the task asks for a refresh, and the lists are too old for it. */
+    static boolean needsRefresh(AptArguments args, DpkgDatabase database) {
+        return args.managesLists() && database.age() >= args.options().cacheValidTime();
+    }
+
+    /** Whether the host has no package lists and the task needs them. Ansible gets them when it installs python3-apt. */
+    static boolean lacksLists(AptArguments args, DpkgDatabase database, AptRequest request) {
+        return !database.hasLists()
+                && args.selection().updateCache().orElse(true)
+                && (request.needsLists() || args.options().deb().isPresent());
+    }
+
+    /** Returns the named packages that would still be marked as automatic after the simulated changes. */
+    Set<String> toMarkManual() {
+        return request.named().stream()
+                .filter(name -> database.automatic().contains(name)
+                        && database.find(name)
+                                .filter(DpkgDatabase.Entry::isInstalled)
+                                .isPresent())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
