@@ -28,6 +28,13 @@ final class AnsibleOptionHints {
                     case "--list-hosts" -> "`rappel inventory --list-hosts` shows the hosts";
                     case "--start-at-task", "--step" ->
                         "run the whole playbook: hosts that are up to date are left unchanged";
+                    case "-m", "--module-name", "-a", "--args" ->
+                        "`rappel exec PATTERN -m MODULE -a ARGS` runs one task";
+                    case "--become-user" -> "set `become_user` on the play, or pass `-e ansible_become_user=USER`";
+                    case "--connection", "-c" -> "pass `-e ansible_connection=local`; SSH is the default";
+                    case "--timeout", "-T" -> "pass `-e ansible_timeout=SECONDS`";
+                    case "--ssh-common-args", "--ssh-extra-args" ->
+                        "set `ansible_ssh_common_args`, or use ~/.ssh/config";
                     default ->
                         argument.endsWith(".yml") || argument.endsWith(".yaml")
                                 ? "specify a command: `rappel plan " + argument + "`"

@@ -137,7 +137,11 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
                 Stream.concat(
                         names(ShippedFiles.installed().playbooks()),
                         names(ShippedFiles.installed().examples()));
-            case "modules NAME" -> Modules.installed().names().stream();
+            case "modules NAME" ->
+                words.contains("--ansible")
+                        ? Modules.installed().ansibleModules().keySet().stream()
+                        : Modules.installed().names().stream();
+            case "exec MODULE" -> Modules.installed().ansibleModules().keySet().stream();
             case "inventory NAME" -> names(inventory().hosts(), Host::name);
             case "inventory GROUP" -> names(inventory().groups(), HostGroup::name);
             case "help COMMAND" -> commands(Main.commandLine());

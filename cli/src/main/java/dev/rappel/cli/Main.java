@@ -1,6 +1,7 @@
 package dev.rappel.cli;
 
 import dev.rappel.cli.command.CheckCommand;
+import dev.rappel.cli.command.ExecCommand;
 import dev.rappel.cli.command.ExplainCommand;
 import dev.rappel.cli.command.FactsCommand;
 import dev.rappel.cli.command.InventoryCommand;
@@ -55,6 +56,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
     /** The subcommands, in the order of the help output. */
     private static final List<Class<?>> COMMANDS = List.of(
             CheckCommand.class,
+            ExecCommand.class,
             ExplainCommand.class,
             FactsCommand.class,
             CommandLine.HelpCommand.class,
@@ -72,7 +74,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
 
     private static final String[] VERSION = {"--version"};
 
-    private static final Set<String> CONNECTING = Set.of("facts", "plan", "resume", "run");
+    private static final Set<String> CONNECTING = Set.of("exec", "facts", "plan", "resume", "run");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -86,7 +86,10 @@ final class ManualTest {
     @MethodSource("commented")
     void every_command_is_understood(Path page) throws IOException {
         for (MatchResult found : inCode(COMMAND, page)) {
-            String[] words = Arrays.stream(found.group(1).strip().split("\\s+"))
+            String[] words = Arrays.stream(found.group(1)
+                            .replaceAll("'[^']*'", "quoted")
+                            .strip()
+                            .split("\\s+"))
                     .filter(word -> !word.matches("…|\\.\\.\\.|or"))
                     .map(word -> word.replaceAll("[\\[\\]]", ""))
                     .toArray(String[]::new);

@@ -22,7 +22,6 @@ import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +73,7 @@ public final class FactsCommand implements Callable<Integer> {
         SourceText playbook = new SourceText(
                 "rappel facts",
                 "- hosts: " + TextNode.valueOf(String.join(",", patterns)) + "\n  tasks:\n    - " + MODULE + ": {}\n");
-        LoadedPlaybooks loaded = LoadedPlaybooks.of(playbook, Path.of("facts.yml"), PlaybookOptions.of(hosts));
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(playbook, PlaybookOptions.of(hosts));
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.planReachable(
                     loaded, PlaybookOptions.of(hosts).toRequest(List.of(), false))) {

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ExclusiveArguments;
@@ -8,7 +9,9 @@ import dev.rappel.engine.value.TypeNames;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Prints the reference page of a module. */
@@ -25,19 +28,32 @@ final class ModulePage {
     }
 
     void list(Collection<ModuleSpec<?>> specs) {
-        int longest = specs.stream().mapToInt(s -> s.name().length()).max().orElse(0);
-        for (ModuleSpec<?> spec : specs) {
-            printWrapped(spec.name() + " ".repeat(longest - spec.name().length() + 2), summary(spec.doc()));
-        }
+        Map<String, ModuleSpec<?>> byName = new LinkedHashMap<>();
+        specs.forEach(spec -> byName.put(spec.name(), spec));
+        list(byName);
+    }
+
+    void list(Map<String, ModuleSpec<?>> specs) {
+        int longest = specs.keySet().stream().mapToInt(String::length).max().orElse(0);
+        specs.forEach((name, spec) ->
+                printWrapped(name + " ".repeat(longest - name.length() + 2), summary(spec.doc())));
     }
 
     void describe(ModuleSpec<?> spec) {
-        out.println(spec.name());
+        describe(spec.name(), spec, Map.of());
+    }
+
+    void describe(AnsibleModule module) {
+        describe(String.join(", ", module.names()), module.spec(), module.aliases());
+    }
+
+    private void describe(String title, ModuleSpec<?> spec, Map<String, String> aliases) {
+        out.println(title);
         out.println();
         printWrapped("  ", spec.doc());
         if (!spec.arguments().isEmpty()) {
             printHeading("Arguments");
-            spec.arguments().forEach(a -> argument(spec, a));
+            spec.arguments().forEach(a -> argument(spec, a, aliases));
         }
         spec.anyName().ifPresent(_ -> {
             out.println();
@@ -63,7 +79,7 @@ final class ModulePage {
         return facts;
     }
 
-    private void argument(ModuleSpec<?> spec, DeclaredArgument argument) {
+    private void argument(ModuleSpec<?> spec, DeclaredArgument argument, Map<String, String> aliases) {
         List<String> kind = new ArrayList<>();
         kind.add(TypeNames.name(argument.type()));
         if (argument.required()) {
@@ -80,6 +96,10 @@ final class ModulePage {
         if (spec.freeForm().filter(argument.name()::equals).isPresent()) {
             kind.add("may be given free-form, after the module name");
         }
+        aliases.keySet().stream()
+                .filter(alias -> argument.name().equals(aliases.get(alias)))
+                .sorted()
+                .forEach(alias -> kind.add("alias " + alias));
         printWrapped("  " + argument.name() + "  ", String.join("; ", kind));
         printWrapped("      ", argument.doc());
         argument.variable().ifPresent(v -> printWrapped("      ", "Defaults to the variable " + v + ", if set."));

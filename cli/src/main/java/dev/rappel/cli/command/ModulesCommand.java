@@ -1,15 +1,20 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -32,19 +37,42 @@ public final class ModulesCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", arity = "0..*", description = "Modules to describe (default: list all modules).")
     private List<String> names = List.of();
 
+    @Option(names = "--ansible", description = "Show the modules for roles, Ansible playbooks and `rappel exec`.")
+    private boolean ansible;
+
     @Override
     public Integer call() throws Failure {
         Modules modules = Modules.installed();
         PrintWriter out = spec.commandLine().getOut();
         ModulePage page = new ModulePage(out, WIDTH);
-        if (names.isEmpty()) {
+        if (ansible) {
+            printAnsibleModules(modules.ansibleModules(), page);
+        } else if (names.isEmpty()) {
             page.list(modules.all());
-        }
-        for (String name : names) {
-            page.describe(find(modules, name));
+        } else {
+            for (String name : names) {
+                page.describe(find(modules, name));
+            }
         }
         out.flush();
         return ExitCode.DONE.number();
+    }
+
+    private void printAnsibleModules(Map<String, AnsibleModule> modules, ModulePage page) throws Failure {
+        if (names.isEmpty()) {
+            SortedMap<String, ModuleSpec<?>> byName = new TreeMap<>();
+            modules.values().forEach(module -> module.names().forEach(name -> byName.put(name, module.spec())));
+            page.list(byName);
+        }
+        for (String name : names) {
+            AnsibleModule module = modules.get(name);
+            if (module == null) {
+                throw Failure.of(Failure.Kind.USAGE, "unknown module \"" + name + "\"")
+                        .help(DidYouMean.question(name, modules.keySet())
+                                .orElse("list them with rappel modules --ansible"));
+            }
+            page.describe(module);
+        }
     }
 
     private static ModuleSpec<?> find(Modules modules, String name) throws Failure {

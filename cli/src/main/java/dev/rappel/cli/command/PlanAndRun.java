@@ -125,7 +125,8 @@ final class PlanAndRun {
         if (plan.blocked()) {
             throw BlockedPlanText.of(plan);
         }
-        if (!made.printsMessages() && !output.json() && plan.outcomes().allMatch(PlanAndRun::isNoOp)) {
+        boolean printsResults = made.printsMessages() || plan.request().task().isPresent();
+        if (!printsResults && !output.json() && plan.outcomes().allMatch(PlanAndRun::isNoOp)) {
             return ExitCode.DONE; // a run would only repeat the same checks
         }
         suggest(List.of());

@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.inventory.AnsibleSetting;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.text.SourceText;
@@ -38,6 +40,17 @@ public final class AccessOptions {
         user = Optional.ofNullable(user).or(earlier::user).orElse(null);
         privateKey = Optional.ofNullable(privateKey).or(earlier::privateKey).orElse(null);
         inputs.inherit(earlier);
+    }
+
+    /** Takes the options that were not given from Ansible's configuration. */
+    void inherit(AnsibleConfig config) {
+        user = Optional.ofNullable(user)
+                .or(() -> config.text(AnsibleSetting.REMOTE_USER))
+                .orElse(null);
+        privateKey = Optional.ofNullable(privateKey)
+                .or(() -> config.text(AnsibleSetting.PRIVATE_KEY_FILE))
+                .orElse(null);
+        inputs.add(config);
     }
 
     AccessSettings settings() {

@@ -1,9 +1,12 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.TerminalQuestions;
+import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.inventory.AnsibleSetting;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Connection and output options shared by all commands that connect to hosts. */
@@ -11,11 +14,13 @@ public final class ConnectingCommandOptions {
     /** The default for {@code --forks}. Throughput peaks at about this many concurrent connections. */
     private static final int DEFAULT_FORKS = 40;
 
+    private static final int MAX_FORKS = 1000;
+
     @Option(
             names = {"-f", "--forks"},
             paramLabel = "N",
             description = "Maximum number of hosts to process in parallel (default: 40).")
-    private int forks = DEFAULT_FORKS;
+    private @Nullable Integer forks;
 
     @Option(
             names = {"-b", "--become"},
@@ -34,15 +39,21 @@ public final class ConnectingCommandOptions {
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "Also show unchanged tasks and full diffs. -vv and -vvv mean the same.")
+            description =
+                    "Also show unchanged tasks, full diffs and the output of running commands. -vv and -vvv mean the same.")
     private boolean[] verbose = {};
 
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
 
-    int forks() throws Failure {
-        if (forks < 1 || forks > 1000) {
-            throw Failure.of(Failure.Kind.USAGE, "--forks takes a number from 1 to 1000");
+    int forks(AnsibleConfig config) throws Failure {
+        if (forks == null) {
+            return config.text(AnsibleSetting.FORKS)
+                    .map(number -> Math.min(MAX_FORKS, Integer.parseInt(number)))
+                    .orElse(DEFAULT_FORKS);
+        }
+        if (forks < 1 || forks > MAX_FORKS) {
+            throw Failure.of(Failure.Kind.USAGE, "--forks takes a number from 1 to " + MAX_FORKS);
         }
         return forks;
     }
@@ -63,16 +74,17 @@ public final class ConnectingCommandOptions {
         return json;
     }
 
-    /** Prompts for the passwords requested with {@code -k} and {@code -K}. */
-    EnteredPasswords passwords() throws Failure, InterruptedException {
+    /** Prompts for the passwords requested with {@code -k} and {@code -K}, or by Ansible's configuration. */
+    EnteredPasswords passwords(AnsibleConfig config) throws Failure, InterruptedException {
         Optional<Value.Secret> login = Optional.empty();
-        if (askPassword) {
+        if (askPassword || config.isTrue(AnsibleSetting.ASK_PASS)) {
             login = Optional.of(secret(TerminalQuestions.password("SSH password")));
         }
-        if (!askBecomePassword) {
+        if (!askBecomePassword && !config.isTrue(AnsibleSetting.BECOME_ASK_PASS)) {
             return new EnteredPasswords(login, Optional.empty());
         }
-        String sudo = TerminalQuestions.password("sudo password" + (askPassword ? " (default: the SSH password)" : ""));
+        String sudo =
+                TerminalQuestions.password("sudo password" + (login.isPresent() ? " (default: the SSH password)" : ""));
         return new EnteredPasswords(login, sudo.isEmpty() ? login : Optional.of(secret(sudo)));
     }
 

@@ -170,7 +170,7 @@ final class ConnectionSettingsByHost {
         VariableLayers.Layer layer =
                 VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), rendered);
         registerSecrets(VariableLayers.empty().with(layer), secrets);
-        return of(host, vars.with(layer), inventory, secrets, problems);
+        return of(host, vars.with(layer).over(loaded.config().connectionDefaults()), inventory, secrets, problems);
     }
 
     private static ConnectionSettings of(

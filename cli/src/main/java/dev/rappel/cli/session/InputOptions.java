@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.inventory.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -50,6 +53,15 @@ public final class InputOptions {
         scriptTimeout = givenScriptTimeout().or(earlier::scriptTimeout).orElse(null);
     }
 
+    /** Adds the password sources of Ansible's configuration, which Ansible also tries besides the given ones. */
+    void add(AnsibleConfig config) {
+        vaultIds = Stream.concat(vaultIds.stream(), config.list(AnsibleSetting.VAULT_IDENTITY_LIST).stream())
+                .toList();
+        passwordFiles = Stream.concat(passwordFiles.stream(), config.list(AnsibleSetting.VAULT_PASSWORD_FILE).stream())
+                .toList();
+        askPassword |= config.isTrue(AnsibleSetting.ASK_VAULT_PASS);
+    }
+
     /** Reads the vault passwords, prompting if necessary. */
     public Vault vault() throws Failure, InterruptedException {
         List<byte[]> passwords = new ArrayList<>();
@@ -66,7 +78,7 @@ public final class InputOptions {
      */
     private Optional<byte[]> passwordFromEnvironment() throws Failure, InterruptedException {
         String file = System.getenv(PASSWORD_FILE_VARIABLE);
-        if (file == null || file.isEmpty()) {
+        if (file == null || file.isEmpty() || passwordSources().contains(VaultId.ofFile(VaultId.DEFAULT_LABEL, file))) {
             return Optional.empty();
         }
         Duration timeout = scriptTimeout();

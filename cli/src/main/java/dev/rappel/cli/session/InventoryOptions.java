@@ -46,6 +46,13 @@ public final class InventoryOptions {
         this.access = access;
     }
 
+    /** Sets the inventories unless {@code -i} was given. */
+    void useByDefault(List<String> defaults) {
+        if (inventories.isEmpty()) {
+            inventories = List.copyOf(defaults);
+        }
+    }
+
     AccessOptions access() {
         return access;
     }

@@ -90,7 +90,7 @@ public final class PlanCreation implements AutoCloseable {
         if (!loaded.problems().hasErrors()) {
             loaded.misplaced().forEach(loaded.problems()::add);
         }
-        return plan(loaded, options.toRequest(files, become), false);
+        return plan(loaded, options.toRequest(files, loaded.request().ansible().become()), false);
     }
 
     /** Observes the reachable hosts and reports the unreachable ones. */
@@ -110,6 +110,11 @@ public final class PlanCreation implements AutoCloseable {
             throw Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no hosts")
                     .help("pass one with -i INVENTORY");
         }
+        if (request.task().isPresent() && !loaded.hasHosts()) {
+            output.problems(problems);
+            throw Failure.of(Failure.Kind.INVALID, "`" + request.task().get().pattern() + "` selects no hosts")
+                    .help("`rappel inventory -i INVENTORY --graph` shows the hosts of each group");
+        }
         MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get()).forEach(problems::add);
         KnownSecrets secrets = output.secrets();
         ConnectionSettingsByHost connections = ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, problems);
@@ -117,7 +122,7 @@ public final class PlanCreation implements AutoCloseable {
         CallResolver calls = new CallResolver(
                 loaded.request().modules(),
                 all,
-                become,
+                become || request.become(),
                 secrets,
                 loaded.playbooks(),
                 resumed.map(run -> run.missedFollowUps().changes()).orElse(Set.of()),
@@ -131,7 +136,7 @@ public final class PlanCreation implements AutoCloseable {
             return new Result.Failed(ExitCode.INVALID);
         }
         // Prompt only after validation, so that the user does not enter a password in vain.
-        EnteredPasswords passwords = connectionOptions.passwords();
+        EnteredPasswords passwords = connectionOptions.passwords(request.config());
         passwords.hide(secrets);
         PlaybookSession opened = new PlaybookSession(
                 loaded,
@@ -140,7 +145,7 @@ public final class PlanCreation implements AutoCloseable {
                 calls,
                 HostConnections.open(connections.targets(passwords), TerminalQuestions.passphrases()),
                 secrets,
-                connectionOptions.forks());
+                connectionOptions.forks(request.config()));
         site = Optional.of(opened);
         SequencedMap<String, Failure> unreachable = opened.connect();
         if (!unreachable.isEmpty()) {

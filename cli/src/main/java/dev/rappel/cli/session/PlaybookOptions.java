@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.playbook.model.TagSelection;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -27,15 +29,23 @@ public final class PlaybookOptions {
     @Option(names = "--skip-tags", paramLabel = "TAG,…", description = "Skip tasks with these tags.")
     private List<String> skipTags = new ArrayList<>();
 
-    @Option(
-            names = "--ansible",
-            description = "Read the playbooks as Ansible playbooks, with Jinja and Ansible's modules.")
-    private boolean ansible;
+    @Mixin
+    private AnsibleOptions ansible = new AnsibleOptions();
+
+    private Optional<AdHocTask> task = Optional.empty();
 
     /** Returns options that select all tasks on the given hosts. */
     public static PlaybookOptions of(InventoryOptions hosts) {
         PlaybookOptions options = new PlaybookOptions();
         options.hosts = hosts;
+        return options;
+    }
+
+    /** Returns options that run one task instead of playbooks. */
+    public static PlaybookOptions of(AdHocTask task, InventoryOptions hosts, AnsibleOptions ansible) {
+        PlaybookOptions options = of(hosts);
+        options.ansible = ansible;
+        options.task = Optional.of(task);
         return options;
     }
 
@@ -46,7 +56,8 @@ public final class PlaybookOptions {
                 of(new InventoryOptions(request.inventories(), request.extra(), request.limit(), access));
         options.tags = List.copyOf(request.tags());
         options.skipTags = List.copyOf(request.skipTags());
-        options.ansible = request.ansible();
+        options.ansible = AnsibleOptions.of(request);
+        options.task = request.task();
         return options;
     }
 
@@ -54,7 +65,11 @@ public final class PlaybookOptions {
         return hosts;
     }
 
-    boolean ansible() {
+    Optional<AdHocTask> task() {
+        return task;
+    }
+
+    AnsibleOptions ansible() {
         return ansible;
     }
 
@@ -79,7 +94,9 @@ public final class PlaybookOptions {
                 skipTags,
                 become,
                 hosts.access().settings(),
-                ansible);
+                ansible.isEnabled(),
+                ansible.config(),
+                task);
     }
 
     /**

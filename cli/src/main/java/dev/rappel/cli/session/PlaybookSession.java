@@ -52,7 +52,7 @@ public record PlaybookSession(
                         b.plays().stream().map(p -> p.without(excluded)).toList()))
                 .toList();
         return new PlaybookSession(
-                new LoadedPlaybooks(loaded.request(), loaded.kinds(), remaining, loaded.problems()),
+                new LoadedPlaybooks(loaded.request(), loaded.config(), loaded.kinds(), remaining, loaded.problems()),
                 inventory,
                 hosts.stream().filter(h -> !excluded.contains(h)).toList(),
                 calls,

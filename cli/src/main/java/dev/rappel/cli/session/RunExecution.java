@@ -11,6 +11,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.Journal;
+import dev.rappel.engine.report.AdHocResultView;
 import dev.rappel.engine.report.PlainRunView;
 import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.Prompter;
@@ -77,10 +78,12 @@ public final class RunExecution {
                 : TerminalQuestions.terminal()
                         .<Prompter>map(console -> new TerminalPrompter(console, output.out(), live))
                         .orElse(Prompter.NON_INTERACTIVE);
+        EventListener view = live.<EventListener>map(l -> l).orElseGet(this::plainListener);
+        boolean printsResults = made.plan().request().task().isPresent() && !output.json();
         return session.engine()
                 .runner(
                         journal,
-                        live.<EventListener>map(l -> l).orElseGet(this::plainListener),
+                        printsResults ? new AdHocResultView(view, output.secrets()) : view,
                         new RunSettings(
                                 name,
                                 lockHolder(name),
@@ -94,7 +97,17 @@ public final class RunExecution {
     private EventListener plainListener() {
         if (output.json()) {
             EventJson json = new EventJson(output.secrets());
-            return event -> output.line(json.write(event));
+            return new EventListener() {
+                @Override
+                public void on(Event event) {
+                    output.line(json.write(event));
+                }
+
+                @Override
+                public boolean showsOutput() {
+                    return verbose;
+                }
+            };
         }
         return new PlainRunView(OutputCapabilities.out(output.secrets()), verbose, output.out());
     }

@@ -46,8 +46,8 @@ public record SavedPlan(Path file, Plan plan) {
                     .why("-i, -l, -t and --skip-tags apply when the plan is created")
                     .help("rappel run " + file + ", or plan again");
         }
-        if (given.ansible() && !plan.request().ansible()) {
-            throw Failure.of(Failure.Kind.USAGE, "the plan was created without --ansible")
+        if (!given.ansible().agreesWith(plan.request())) {
+            throw Failure.of(Failure.Kind.USAGE, "--ansible and --ansible-config apply when the plan is created")
                     .help("rappel run " + file + ", or plan again");
         }
         rejectPipes();
@@ -76,7 +76,9 @@ public record SavedPlan(Path file, Plan plan) {
                         request.skipTags(),
                         request.become(),
                         request.access(),
-                        request.ansible()),
+                        request.ansible(),
+                        request.config(),
+                        request.task()),
                 given.hosts().access());
     }
 
@@ -100,7 +102,9 @@ public record SavedPlan(Path file, Plan plan) {
     /** Rejects a plan whose paths or selection were masked: {@code -l '!HOST'} would no longer exclude the host. */
     private void rejectMaskedOptions() throws Failure {
         PlanRequest request = plan.request();
-        Optional<String> masked = request.arguments().stream()
+        Optional<String> masked = Stream.concat(
+                        request.arguments().stream(),
+                        request.config().values().values().stream().flatMap(List::stream))
                 .filter(argument ->
                         argument.contains(SecretMasker.MASK) && !request.extra().contains(argument))
                 .findFirst();

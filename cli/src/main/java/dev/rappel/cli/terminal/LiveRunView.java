@@ -121,12 +121,20 @@ public final class LiveRunView implements EventListener, AutoCloseable {
                     terminal.flush();
                     display.reset();
                 }
-                draw();
+                // The ticker redraws: doing so for each line would slow down a chatty command.
+                if (!(event instanceof Event.Output)) {
+                    draw();
+                }
             });
         }
         if (terminalFailed) {
             fallback.on(event);
         }
+    }
+
+    @Override
+    public boolean showsOutput() {
+        return text.showsOutput();
     }
 
     @Override

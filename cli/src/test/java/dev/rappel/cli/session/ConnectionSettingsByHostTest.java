@@ -128,6 +128,6 @@ final class ConnectionSettingsByHostTest {
                           delegate_to: "{{balancer.stdout}}"
                     """, new DiagnosticCollector());
         assertThat(connections.used()).containsExactly("a");
-        assertThat(connections.all()).containsOnlyKeys("a", "lb2");
+        assertThat(connections.all()).containsOnlyKeys("a", "lb2", "localhost", "127.0.0.1", "::1");
     }
 }

@@ -93,6 +93,14 @@ public sealed interface Event {
     record Progress(Instant at, TaskPlace place, String text) implements Event {}
 
     /**
+     * A line that a running command has printed. It is never journalled.
+     *
+     * @param line the line, with secrets masked
+     * @param skipped how many lines of any host were dropped before this one, because the listener was too slow
+     */
+    record Output(Instant at, TaskPlace place, boolean stderr, String line, int skipped) implements Event {}
+
+    /**
      * A message from the playbook's author, as returned by {@link
      * dev.rappel.engine.module.Module#message}.
      *

@@ -76,6 +76,12 @@ public final class EventJson {
                 to.event("host_done", e).number("play", e.play()).text("host", e.host());
             case Event.TaskStarted e -> to.event("task_started", e).place(e.place());
             case Event.Progress e -> to.event("says", e).place(e.place()).text("text", e.text());
+            case Event.Output e ->
+                to.event("output", e)
+                        .place(e.place())
+                        .text("stream", e.stderr() ? "stderr" : "stdout")
+                        .text("line", e.line())
+                        .number("skipped", e.skipped());
             case Event.Message e ->
                 to.event("message", e).place(e.place()).text("text", e.text()).number("verbosity", e.verbosity());
             case Event.ChangeStarted e ->

@@ -10,6 +10,11 @@ import java.time.Duration;
 public interface EventListener {
     void on(Event event);
 
+    /** Whether this listener wants {@link Event.Output}. */
+    default boolean showsOutput() {
+        return false;
+    }
+
     /**
      * How long the end of a run waits for this listener while it makes no progress. The default is
      * effectively unlimited, so that a slow reader loses no output.

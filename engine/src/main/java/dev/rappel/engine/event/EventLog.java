@@ -1,6 +1,7 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.text.Failure;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -61,6 +62,16 @@ public final class EventLog {
         }
         dispatch(event);
         return failure;
+    }
+
+    /** Whether the listener shows the output of running commands. */
+    public boolean showsOutput() {
+        return queue.showsOutput();
+    }
+
+    /** Passes a masked line of a running command to the listener only. */
+    public void emitOutput(Instant at, Event.TaskPlace place, boolean stderr, String line) {
+        queue.addOutput(at, place, stderr, line);
     }
 
     private void dispatch(Event event) {

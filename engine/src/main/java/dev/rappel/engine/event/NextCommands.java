@@ -99,8 +99,11 @@ public final class NextCommands {
                 request.become(),
                 request.access(),
                 // A playbook that a module names as the rollback is a native one.
-                samePlaybooks && request.ansible());
-        return Stream.concat(Stream.of(verb), next.arguments().stream()).toList();
+                samePlaybooks && request.ansible(),
+                request.config(),
+                request.task().filter(_ -> samePlaybooks));
+        return Stream.concat(Stream.of(next.task().isPresent() ? "exec" : verb), next.arguments().stream())
+                .toList();
     }
 
     private NextCommand command(

@@ -22,25 +22,26 @@ public final class ConnectionSettingsCheck {
     /** Identifies a problem independently of the hosts it affects. */
     private record ProblemKey(DiagnosticCode code, Optional<SourceSpan> span) {}
 
-    private final IgnoredAnsibleConfig config;
+    private final Optional<IgnoredAnsibleConfig> config;
     private final Map<ProblemKey, Diagnostic> first = new LinkedHashMap<>();
     private final Map<ProblemKey, SequencedSet<String>> hosts = new LinkedHashMap<>();
 
-    public ConnectionSettingsCheck() {
-        this(Path.of(""));
+    /** @param readsAnsibleConfig whether {@code ansible.cfg} applies to this command */
+    public ConnectionSettingsCheck(boolean readsAnsibleConfig) {
+        this.config = readsAnsibleConfig ? Optional.empty() : Optional.of(IgnoredAnsibleConfig.in(Path.of("")));
     }
 
     /**
      * @param directory the directory in which Ansible would look for {@code ansible.cfg}
      */
     ConnectionSettingsCheck(Path directory) {
-        this.config = IgnoredAnsibleConfig.in(directory);
+        this.config = Optional.of(IgnoredAnsibleConfig.in(directory));
     }
 
     /** Checks a host that a play targets, which must use a supported connection type. */
     public void used(Host host, VariableLayers vars) {
         DiagnosticCollector found = read(host, vars);
-        config.check(vars, found);
+        config.ifPresent(ignored -> ignored.check(vars, found));
         found.sorted().forEach(d -> add(host, d));
     }
 

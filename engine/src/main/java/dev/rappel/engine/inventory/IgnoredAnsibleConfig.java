@@ -3,24 +3,18 @@ package dev.rappel.engine.inventory;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
-import dev.rappel.engine.text.SourceText;
-import dev.rappel.engine.text.SourceTextReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Warns about connection settings in the working directory's {@code ansible.cfg}, which Rappel
- * ignores. Without a warning, an Ansible user would not know why a connection fails.
+ * ignores without {@code --ansible}. Without a warning, an Ansible user would not know why a connection fails.
  */
 final class IgnoredAnsibleConfig {
-    private static final String NAME = "ansible.cfg";
-    private static final Pattern SETTING = Pattern.compile("(\\w+)\\s*=\\s*(.*?)\\s*");
-
     /** The inventory variables equivalent to each setting, with the recommended one first. */
     private static final Map<String, List<String>> VARIABLES = Map.of(
             "host_key_checking",
@@ -54,26 +48,19 @@ final class IgnoredAnsibleConfig {
 
     static IgnoredAnsibleConfig in(Path directory) {
         IgnoredAnsibleConfig config = new IgnoredAnsibleConfig();
-        Path file = directory.resolve(NAME);
+        Path file = directory.resolve(AnsibleConfigFile.NAME);
         if (Files.isRegularFile(file)) {
-            new SourceTextReader().read(file, new DiagnosticCollector()).ifPresent(config::read);
+            config.read(AnsibleConfigFile.read(file, new DiagnosticCollector()));
         }
         return config;
     }
 
-    private void read(SourceText source) {
-        for (int number = 1; number <= source.lineCount(); number++) {
-            Matcher line = SETTING.matcher(source.lineText(number));
-            if (line.matches()
-                    && VARIABLES.containsKey(line.group(1))
-                    && !line.group(2).isEmpty()
-                    && affectsConnections(line.group(1), line.group(2))) {
-                int start = source.lineStart(number);
-                settings.add(new Setting(
-                        line.group(1),
-                        line.group(2),
-                        source.span(start, start + line.group(1).length())));
-            }
+    private void read(AnsibleConfigFile file) {
+        for (String name : VARIABLES.keySet()) {
+            file.find("ssh_connection." + name)
+                    .or(() -> file.find("defaults." + name))
+                    .filter(entry -> !entry.value().isEmpty() && affectsConnections(name, entry.value()))
+                    .ifPresent(entry -> settings.add(new Setting(name, entry.value(), entry.span())));
         }
     }
 
@@ -93,7 +80,7 @@ final class IgnoredAnsibleConfig {
             if (variables.stream().noneMatch(v -> vars.find(v).isPresent())) {
                 problems.add(Diagnostic.warning(
                                 InventoryErrorCode.ANSIBLE_CONFIG,
-                                "`" + setting.name + "` in " + NAME + " has no effect",
+                                "`" + setting.name + "` in " + AnsibleConfigFile.NAME + " has no effect",
                                 setting.place)
                         .help("set `"
                                 + variables.getFirst()

@@ -41,8 +41,10 @@ public enum InventoryErrorCode implements DiagnosticCode {
     NOT_RENDERED("R0227"),
     BAD_GROUP_NAME("R0228"),
     ENCRYPTED("R0229"),
-    /** A connection setting in {@code ansible.cfg}, which is ignored. */
+    /** A setting in {@code ansible.cfg} that is ignored. */
     ANSIBLE_CONFIG("R0237"),
+    /** A setting in {@code ansible.cfg} that is invalid, or that cannot be ignored and is not supported. */
+    BAD_ANSIBLE_CONFIG("R0238"),
 
     EMPTY_PATTERN("R0230"),
     BAD_REGEX("R0231"),

@@ -27,6 +27,16 @@ public interface HostAccess {
     /** Runs a script to completion. A non-zero exit status is returned, not thrown. */
     ScriptResult run(Script script) throws Failure, InterruptedException;
 
+    /** Runs a script, and also passes its output to the listener if the connection supports that. */
+    default ScriptResult run(Script script, OutputListener listener) throws Failure, InterruptedException {
+        return run(script);
+    }
+
+    /** Runs a user's command, whose output a verbose run shows as it arrives unless the task has secrets. */
+    default ScriptResult runShowingOutput(Script script) throws Failure, InterruptedException {
+        return run(script);
+    }
+
     /**
      * Runs read-only scripts in order, batched into one round trip where possible.
      *

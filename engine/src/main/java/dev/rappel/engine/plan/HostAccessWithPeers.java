@@ -3,6 +3,7 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -58,6 +59,11 @@ public class HostAccessWithPeers implements HostAccess {
     @Override
     public boolean isLocal() throws Failure, InterruptedException {
         return host.isLocal();
+    }
+
+    @Override
+    public ScriptResult run(Script script, OutputListener listener) throws Failure, InterruptedException {
+        return host.run(script, listener);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.inventory.AnsibleConfig;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceIdentity;
@@ -11,8 +12,10 @@ import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -86,6 +89,15 @@ public final class PlanJson {
         if (request.ansible()) {
             node.put("ansible", true);
         }
+        request.config().file().ifPresent(file -> node.set("ansible_config", texts.text(file)));
+        request.config()
+                .values()
+                .forEach((name, items) -> list(node.withObjectProperty("ansible_settings"), name, items));
+        request.task()
+                .ifPresent(task -> node.putObject("task")
+                        .<ObjectNode>set("pattern", texts.text(task.pattern()))
+                        .<ObjectNode>set("module", texts.text(task.module()))
+                        .set("arguments", texts.text(task.arguments())));
         return node.put("become", request.become());
     }
 
@@ -229,7 +241,19 @@ public final class PlanJson {
                         optionalText(node, "private_key"),
                         strings(node.path("vault_ids")),
                         optionalText(node, "script_timeout")),
-                node.path("ansible").asBoolean());
+                node.path("ansible").asBoolean(),
+                readConfig(node),
+                Optional.ofNullable(node.get("task"))
+                        .map(task ->
+                                new AdHocTask(text(task, "pattern"), text(task, "module"), text(task, "arguments"))));
+    }
+
+    private static AnsibleConfig readConfig(JsonNode node) {
+        Map<String, List<String>> values = new HashMap<>();
+        node.path("ansible_settings")
+                .properties()
+                .forEach(setting -> values.put(setting.getKey(), strings(setting.getValue())));
+        return new AnsibleConfig(optionalText(node, "ansible_config"), values);
     }
 
     private static Optional<String> optionalText(JsonNode node, String name) {

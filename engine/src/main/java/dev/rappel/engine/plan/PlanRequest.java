@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.inventory.AnsibleConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
  * @param become {@code --become}: tasks run as root unless they specify otherwise
  * @param access the login and vault options
  * @param ansible {@code --ansible}: the playbooks are read as Ansible playbooks
+ * @param config the settings that were taken from Ansible's configuration
+ * @param task the task that takes the place of the playbooks
  */
 public record PlanRequest(
         List<String> playbooks,
@@ -27,7 +30,9 @@ public record PlanRequest(
         List<String> skipTags,
         boolean become,
         AccessSettings access,
-        boolean ansible) {
+        boolean ansible,
+        AnsibleConfig config,
+        Optional<AdHocTask> task) {
     public PlanRequest {
         playbooks = List.copyOf(playbooks);
         inventories = List.copyOf(inventories);
@@ -45,12 +50,23 @@ public record PlanRequest(
             List<String> tags,
             List<String> skipTags,
             boolean become) {
-        this(playbooks, inventories, limit, extra, tags, skipTags, become, AccessSettings.NONE, false);
+        this(
+                playbooks,
+                inventories,
+                limit,
+                extra,
+                tags,
+                skipTags,
+                become,
+                AccessSettings.NONE,
+                false,
+                AnsibleConfig.NONE,
+                Optional.empty());
     }
 
     /** Summarizes the playbooks and inventories in one line. */
     public String line() {
-        String what = String.join(", ", playbooks);
+        String what = task.map(adHoc -> "exec " + adHoc.module()).orElseGet(() -> String.join(", ", playbooks));
         return inventories.isEmpty() ? what : what + "   inventory " + String.join(", ", inventories);
     }
 
@@ -65,8 +81,10 @@ public record PlanRequest(
     /** Returns the arguments that repeat this request, unquoted. */
     public List<String> arguments() {
         List<String> arguments = new ArrayList<>(playbooks);
+        task.ifPresent(adHoc -> arguments.addAll(adHoc.commandLine()));
         if (ansible) {
             arguments.add("--ansible");
+            config.file().ifPresent(file -> arguments.addAll(List.of("--ansible-config", file)));
         }
         inventories.forEach(i -> arguments.addAll(List.of("-i", i)));
         limit.ifPresent(l -> arguments.addAll(List.of("-l", l)));

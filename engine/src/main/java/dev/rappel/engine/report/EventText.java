@@ -73,6 +73,7 @@ public final class EventText {
                         : List.of();
             case Event.Message(var _, TaskPlace place, String text, int verbosity) ->
                 verbosity <= (verbose ? 1 : 0) ? message(place, text) : List.of();
+            case Event.Output output -> output(output);
             case Event.GuardAsked guarded -> guarded(guarded);
             case Event.ActEnded ended -> remember(ended);
             case Event.TaskEnded ended -> ended(ended);
@@ -149,6 +150,26 @@ public final class EventText {
             lead = " ".repeat(OutputSanitizer.width(lead));
         }
         return lines;
+    }
+
+    private List<String> output(Event.Output output) {
+        List<String> lines = new ArrayList<>();
+        if (output.skipped() > 0) {
+            lines.add(style.paint(
+                    TextStyle.WARNING,
+                    "   … " + QuantityText.count(output.skipped(), "line") + " not shown: the output is too fast"));
+        }
+        if (output.skipped() == 0 || !output.line().isEmpty()) {
+            lines.add(("   " + host(output.place().host()) + (output.stderr() ? " ! " : " | ")
+                            + style.text(output.line().stripTrailing()))
+                    .stripTrailing());
+        }
+        return lines;
+    }
+
+    /** Whether the output of running commands is shown. */
+    public boolean showsOutput() {
+        return verbose;
     }
 
     private List<String> guarded(Event.GuardAsked guarded) {

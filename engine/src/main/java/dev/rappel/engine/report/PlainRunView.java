@@ -35,6 +35,11 @@ public final class PlainRunView implements EventListener {
         out.flush();
     }
 
+    @Override
+    public boolean showsOutput() {
+        return text.showsOutput();
+    }
+
     /** Prints a progress message unless it differs from the previous one only in its numbers. */
     private void printProgress(Event.TaskPlace place, String what) {
         String withoutNumbers = what.replaceAll("[0-9]+", "");

@@ -144,7 +144,8 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private TaskHostAccess host() throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges());
+        return TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges())
+                .hidingOutput(secretResult || !call.secret().isEmpty());
     }
 
     private S observeInterruptibly() throws Failure, InterruptedException {

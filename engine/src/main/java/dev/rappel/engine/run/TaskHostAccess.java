@@ -23,6 +23,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
     private final Event.TaskPlace place;
     private final Optional<GuardVerdictExpiry> expiry;
     private final List<AffectedMember> interrupted;
+    private boolean hidesOutput;
 
     private TaskHostAccess(
             HostAccess host,
@@ -32,6 +33,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
             Optional<GuardVerdictExpiry> expiry,
             List<AffectedMember> interrupted) {
         super(host, peers);
+        this.hidesOutput = !(host instanceof TaskHostAccess task) || task.hidesOutput;
         this.interrupted = interrupted;
         this.context = context;
         this.place = place;
@@ -73,6 +75,28 @@ final class TaskHostAccess extends HostAccessWithPeers {
     @Override
     public ScriptResult run(Script script) throws Failure, InterruptedException {
         return expiry.isPresent() ? expiry.get().run(super::run, script) : super.run(script);
+    }
+
+    /** Sets whether the output of commands is hidden, as it is by default. Derived views inherit this. */
+    TaskHostAccess hidingOutput(boolean hidden) {
+        hidesOutput = hidden;
+        return this;
+    }
+
+    @Override
+    public ScriptResult runShowingOutput(Script script) throws Failure, InterruptedException {
+        if (hidesOutput || !context.log().showsOutput()) {
+            return run(script);
+        }
+        GuardVerdictExpiry.Shell shell = checked -> run(
+                checked,
+                (stderr, line) -> context.log()
+                        .emitOutput(
+                                context.now(),
+                                place,
+                                stderr,
+                                context.settings().secrets().mask(line)));
+        return expiry.isPresent() ? expiry.get().run(shell, script) : shell.run(script);
     }
 
     @Override

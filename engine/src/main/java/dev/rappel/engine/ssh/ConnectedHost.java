@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -14,6 +15,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,9 +58,26 @@ final class ConnectedHost implements HostAccess {
     }
 
     @Override
+    public ScriptResult run(Script script, OutputListener listener) throws Failure, InterruptedException {
+        List<ScriptOutput> one = new ArrayList<>();
+        hostConnection.observations().invalidate();
+        try {
+            hostConnection.run(runAs, List.of(script), RemoteShell.MAX_OUTPUT_BYTES, Optional.of(listener), one::add);
+        } finally {
+            hostConnection.observations().invalidate();
+        }
+        return reply(one.getFirst());
+    }
+
+    @Override
     public void observeAll(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
         if (!scripts.isEmpty()) {
-            hostConnection.run(runAs, scripts, RemoteShell.MAX_OUTPUT_BYTES, output -> replies.accept(reply(output)));
+            hostConnection.run(
+                    runAs,
+                    scripts,
+                    RemoteShell.MAX_OUTPUT_BYTES,
+                    Optional.empty(),
+                    output -> replies.accept(reply(output)));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.ConnectionCache;
+import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.ssh.config.SshTarget;
@@ -236,19 +237,24 @@ final class HostConnection {
     /** Runs a script as the given user. */
     ScriptOutput run(RunAs privileges, Script script, int limit) throws Failure, InterruptedException {
         List<ScriptOutput> one = new ArrayList<>();
-        run(privileges, List.of(script), limit, one::add);
+        run(privileges, List.of(script), limit, Optional.empty(), one::add);
         return one.getFirst();
     }
 
     /** Runs scripts sequentially on one shell, sending them all at once. */
-    void run(RunAs privileges, List<Script> scripts, int limit, Consumer<ScriptOutput> outputs)
+    void run(
+            RunAs privileges,
+            List<Script> scripts,
+            int limit,
+            Optional<OutputListener> listener,
+            Consumer<ScriptOutput> outputs)
             throws Failure, InterruptedException {
         shells.acquire();
         try {
             RemoteShell shell = shell(privileges, CONNECT_TIMEOUT);
             Stopwatch watch = new Stopwatch(scripts);
             try {
-                shell.run(scripts, limit, watch.then(outputs));
+                shell.run(scripts, limit, listener, watch.then(outputs));
             } finally {
                 shell.unfinished()
                         .ifPresent(process -> recordUnfinished(shell.connection(), shell.privileges(), process));

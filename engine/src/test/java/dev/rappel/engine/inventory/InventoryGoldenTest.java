@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,15 @@ final class InventoryGoldenTest {
         inventory.hosts().forEach(host -> check.used(host, inventory.vars(host)));
         check.report(problems);
         Golden.check("inventory/ansible-config.txt", printed(problems).replace(directory.toString(), "inv"));
+    }
+
+    @Test
+    void unsupported_settings_in_ansible_cfg_are_refused(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("ansible.cfg"), "[defaults]\nhash_behaviour = merge\nhost_key_checking = no\n");
+        DiagnosticCollector problems = new DiagnosticCollector();
+        new AnsibleConfigReader(Map.of(), directory, problems).read(Optional.of(file));
+        Golden.check("inventory/ansible-config-refused.txt", printed(problems).replace(directory.toString(), "inv"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.module.FileStatusBatch;
+import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.ssh.transport.Connection;
@@ -159,7 +160,7 @@ public final class RemoteShell {
      */
     public ScriptOutput run(Script script, int maxOutput) throws Failure, InterruptedException {
         List<ScriptOutput> one = new ArrayList<>();
-        run(List.of(script), maxOutput, one::add);
+        run(List.of(script), maxOutput, Optional.empty(), one::add);
         return one.getFirst();
     }
 
@@ -167,9 +168,11 @@ public final class RemoteShell {
      * Runs scripts in order. They are sent together, so the batch costs one round trip.
      *
      * @param maxOutput the output limit per script and stream, in bytes
+     * @param listener receives the lines of output as they arrive
      * @param outputs receives each script's output as soon as it exits
      */
-    public void run(List<Script> scripts, int maxOutput, Consumer<ScriptOutput> outputs)
+    public void run(
+            List<Script> scripts, int maxOutput, Optional<OutputListener> listener, Consumer<ScriptOutput> outputs)
             throws Failure, InterruptedException {
         StringBuilder text = new StringBuilder();
         List<ScriptOutputParser> frames = new ArrayList<>();
@@ -179,6 +182,7 @@ public final class RemoteShell {
         for (Script script : scripts) {
             frames.add(frame(script, maxOutput, frames.size() + 1 == scripts.size(), text));
         }
+        listener.ifPresent(lines -> frames.forEach(frame -> frame.follow(lines)));
         if (!files.isEmpty()) {
             // Later scripts may modify these files.
             text.append("unset ").append(FileStatusBatch.VARIABLE).append('\n');

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.shell;
 
+import dev.rappel.engine.module.OutputListener;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +29,19 @@ final class ScriptOutputParser implements RemoteCommand.OutputCondition<ScriptOu
     private final int maxBytes;
     private boolean outBegun;
     private boolean errBegun;
+    private @Nullable LineFollower outLines;
+    private @Nullable LineFollower errLines;
 
     ScriptOutputParser(byte[] begin, byte[] end, int maxBytes) {
         this.begin = begin;
         this.end = end;
         this.maxBytes = maxBytes;
+    }
+
+    /** Also passes each line to the listener as soon as it is complete. */
+    void follow(OutputListener listener) {
+        outLines = new LineFollower(end, line -> listener.line(false, line));
+        errLines = new LineFollower(end, line -> listener.line(true, line));
     }
 
     @Override
@@ -41,6 +50,12 @@ final class ScriptOutputParser implements RemoteCommand.OutputCondition<ScriptOu
         errBegun = errBegun || begun(err);
         int outEnd = outBegun ? out.find(end) : -1;
         int errEnd = errBegun ? err.find(end) : -1;
+        if (outBegun && outLines != null) {
+            outLines.advance(out, outEnd);
+        }
+        if (errBegun && errLines != null) {
+            errLines.advance(err, errEnd);
+        }
         int line = outEnd < 0 ? -1 : out.lineEnd(outEnd + 1);
         if (line >= 0 && errEnd >= 0 && err.lineEnd(errEnd + 1) >= 0) {
             String status = new String(out.copy(outEnd + end.length, line), StandardCharsets.US_ASCII).strip();

@@ -1,0 +1,75 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.inventory.AnsibleConfigReader;
+import dev.rappel.engine.inventory.AnsibleSetting;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.DiagnosticCollector;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that select Ansible's language and configuration. */
+public final class AnsibleOptions {
+    private static final Path DEFAULT_INVENTORY = Path.of("/etc/ansible/hosts");
+
+    @Option(names = "--ansible", description = "Read ansible.cfg, and read playbooks as Ansible playbooks.")
+    private boolean ansible;
+
+    @Option(
+            names = "--ansible-config",
+            paramLabel = "FILE",
+            description = "Read this file instead of searching for ansible.cfg. Implies --ansible.")
+    private @Nullable Path configFile;
+
+    private Optional<AnsibleConfig> config = Optional.empty();
+
+    /** Returns the options that a plan was created with. Its settings are used instead of reading any again. */
+    static AnsibleOptions of(PlanRequest request) {
+        AnsibleOptions options = new AnsibleOptions();
+        options.ansible = request.ansible();
+        options.config = Optional.of(request.config());
+        return options;
+    }
+
+    boolean isEnabled() {
+        return ansible || configFile != null;
+    }
+
+    boolean agreesWith(PlanRequest request) {
+        return (!isEnabled() || request.ansible())
+                && (configFile == null
+                        || request.config()
+                                .file()
+                                .equals(Optional.of(
+                                        configFile.toAbsolutePath().normalize().toString())));
+    }
+
+    AnsibleConfig config() {
+        return config.orElse(AnsibleConfig.NONE);
+    }
+
+    /** Reads the configuration, unless it is known, and fills in the options that were not given. */
+    void configure(InventoryOptions hosts, DiagnosticCollector problems) {
+        if (config.isPresent()) {
+            return;
+        }
+        AnsibleConfigReader reader =
+                new AnsibleConfigReader(System.getenv(), Path.of("").toAbsolutePath(), problems);
+        if (!isEnabled()) {
+            config = Optional.of(reader.readSearchPaths());
+            return;
+        }
+        AnsibleConfig read = reader.read(Optional.ofNullable(configFile));
+        config = Optional.of(read);
+        List<String> inventories = read.list(AnsibleSetting.INVENTORY);
+        hosts.useByDefault(
+                inventories.isEmpty() && Files.exists(DEFAULT_INVENTORY)
+                        ? List.of(DEFAULT_INVENTORY.toString())
+                        : inventories);
+        hosts.access().inherit(read);
+    }
+}

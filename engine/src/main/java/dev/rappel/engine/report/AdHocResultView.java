@@ -1,0 +1,81 @@
+package dev.rappel.engine.report;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.value.UntypedDecoder;
+import dev.rappel.engine.value.Value;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds each host's result to a view of an ad hoc task: a command's output, or the fields of any other result. */
+public final class AdHocResultView implements EventListener {
+    private final EventListener view;
+    private final ValueJson json;
+
+    /** The tasks whose message or output the view has already shown. */
+    private final Set<Event.TaskPlace> shown = new HashSet<>();
+
+    private final Map<Event.TaskPlace, Value.MapValue> results = new HashMap<>();
+
+    public AdHocResultView(EventListener view, KnownSecrets secrets) {
+        this.view = view;
+        this.json = new ValueJson(secrets);
+    }
+
+    @Override
+    public void on(Event event) {
+        view.on(event);
+        switch (event) {
+            case Event.Message message -> shown.add(message.place());
+            case Event.Output output -> shown.add(output.place());
+            case Event.ResultKnown known -> results.put(known.place(), known.result());
+            case Event.TaskEnded ended -> {
+                Value.MapValue result = results.remove(ended.place());
+                if (!shown.remove(ended.place()) && result != null) {
+                    view.on(new Event.Message(ended.at(), ended.place(), text(result), 0));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private String text(Value.MapValue result) {
+        Map<String, Value> fields = result.fields();
+        if (fields.get("rc") instanceof Value.Int status
+                && fields.get("stdout") instanceof Value.Text(String out)
+                && fields.get("stderr") instanceof Value.Text(String err)) {
+            return Stream.of("rc=" + status.written(), out, err)
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining("\n"));
+        }
+        return json.write(UntypedDecoder.map(result, AdHocResultView::plain)).toPrettyString();
+    }
+
+    /** Converts a value that JSON would show with a type tag. */
+    private static Value plain(Value leaf) {
+        return switch (leaf) {
+            case Value.Int(long number, String _) -> new Value.Int(number);
+            case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
+            case Value.Scalar scalar -> new Value.Text(scalar.written());
+            case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
+            default -> leaf;
+        };
+    }
+
+    @Override
+    public boolean showsOutput() {
+        return view.showsOutput();
+    }
+
+    @Override
+    public Duration drainTimeout() {
+        return view.drainTimeout();
+    }
+}
