@@ -129,6 +129,14 @@ public interface HostAccess {
     default void checkInterruptedMembers() throws Failure, InterruptedException {}
 
     /**
+     * Whether the current act interrupts a member of a guarded service. Such an act must not return before the
+     * interruption has begun, or the member would be taken for recovered.
+     */
+    default boolean interruptsMembers() {
+        return false;
+    }
+
+    /**
      * Starts a background task that lasts until the run ends. Does nothing if one with this name
      * was already started.
      *

@@ -82,8 +82,12 @@ public record ModuleCall<A extends Record>(
 
     /** Wraps a string derived from an argument, as a secret if the argument contains one. */
     public Value text(String argument, String text) {
-        Value open = new Value.Text(text);
-        return secret.contains(argument) ? new Value.Secret(open) : open;
+        return value(argument, new Value.Text(text));
+    }
+
+    /** Returns a value derived from an argument, as a secret if the argument contains one. */
+    public Value value(String argument, Value value) {
+        return secret.contains(argument) ? new Value.Secret(value) : value;
     }
 
     /** Applies {@link #text} to each value of a map, such as an environment. */

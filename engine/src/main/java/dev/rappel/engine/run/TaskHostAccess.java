@@ -66,6 +66,11 @@ final class TaskHostAccess extends HostAccessWithPeers {
     }
 
     @Override
+    public boolean interruptsMembers() {
+        return !interrupted.isEmpty();
+    }
+
+    @Override
     public void checkInterruptedMembers() throws Failure, InterruptedException {
         for (AffectedMember member : interrupted) {
             member.member().checkStartup(this);

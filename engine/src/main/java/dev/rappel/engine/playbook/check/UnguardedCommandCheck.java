@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.check;
 
+import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
@@ -53,12 +54,28 @@ public final class UnguardedCommandCheck {
     }
 
     private static Optional<String> plainTarget(TemplatedValue command) {
-        String text = command.span().text();
+        String text = command.span().text().replaceAll("\\{\\{.*?}}", "\\$value");
         // Removes the YAML syntax of a list, or the quotes of a scalar.
-        return DisruptingCommand.target(
+        return target(
                 text.matches("(?s)(\\[[^ ]|- ).*")
                         ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
                         : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"));
+    }
+
+    /**
+     * Returns the {@code disrupts} value to suggest for a command line that plainly stops or restarts something:
+     * {@code host}, a unit name, or the placeholder {@code UNIT} if the unit name is not a literal.
+     */
+    private static Optional<String> target(String commandLine) {
+        List<DisruptingCommand> found = DisruptingCommand.inScript(commandLine);
+        if (found.stream().anyMatch(command -> command.action() == DisruptingCommand.Action.SHUTDOWN)) {
+            return Optional.of("host");
+        }
+        return found.stream()
+                .filter(command -> command.action() == DisruptingCommand.Action.STOP
+                        || command.action() == DisruptingCommand.Action.RESTART)
+                .findFirst()
+                .map(command -> command.unit().orElse("UNIT"));
     }
 
     /**

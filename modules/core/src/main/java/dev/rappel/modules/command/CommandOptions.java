@@ -60,8 +60,6 @@ public record CommandOptions(
                         + " If a command with `host` reboots the host, the task waits up to `deadline` for the reboot to complete.")
         @ExampleValue("etcd")
         Optional<String> disrupts) {
-    private static final String WHOLE_HOST = "host";
-
     private static final Pattern EXPANSION = Pattern.compile("^~(?!/)|\\$\\{?[A-Za-z_]");
     private static final Duration MAX_DEADLINE = Duration.ofHours(24);
 
@@ -88,9 +86,7 @@ public record CommandOptions(
         if (readOnly && disrupts.isPresent()) {
             throw new IllegalArgumentException("`read_only` and `disrupts` are mutually exclusive");
         }
-        if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
-            throw new IllegalArgumentException("`disrupts` takes the name of one unit, or `host`");
-        }
+        CommandDisruptions.checkDeclared(disrupts);
         EnvironmentNames.check(environment.keySet());
         if (ok.isEmpty() || ok.stream().anyMatch(s -> s < 0 || s > 255)) {
             throw new IllegalArgumentException("`ok` must list exit statuses from 0 to 255");
@@ -106,7 +102,7 @@ public record CommandOptions(
     }
 
     boolean disruptsHost() {
-        return disrupts.equals(Optional.of(WHOLE_HOST));
+        return disrupts.equals(Optional.of(CommandDisruptions.WHOLE_HOST));
     }
 
     /** Returns the service or host interruption declared in {@code disrupts}, if any. */

@@ -2,24 +2,18 @@ package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
-import dev.rappel.modules.host.PossibleReboot;
 import dev.rappel.modules.systemd.UnitName;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,18 +24,13 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int MAX_OUTPUT_LINES = 20;
 
-    /** The offset that a shell adds to the signal number to form the exit status of a killed command. */
-    private static final int SIGNAL_STATUS_BASE = 128;
-
-    /** Marks a planned command that is not guaranteed to delete the path named in {@code removes}. */
-    private record PossibleRemoval() implements Effect {}
-
     @Override
     public ObservationMethod<CommandState> observe(ModuleCall<A> call) {
         CommandOptions args = call.args().options();
         if (args.readOnly()) {
-            return new ObservationMethod.Direct<>(
-                    host -> new CommandState(new Need.Yes(), Optional.of(run(host, CommandScript.run(call)))));
+            return new ObservationMethod.Direct<>(host -> new CommandState(
+                    new Need.Yes(),
+                    Optional.of(CommandResultFormat.trimmed(CommandRunner.run(host, CommandScript.run(call))))));
         }
         Optional<Ran> ran = call.done().map(CommandResultFormat::read);
         boolean unconditional = !args.conditional() && args.chdir().isEmpty();
@@ -80,12 +69,8 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
             }
         }
         if (args.removes().isPresent()) {
-            // If the file may still exist, the plan shows the command.
-            List<Act> certain = earlier.stream()
-                    .filter(act -> act.effects(PossibleRemoval.class).findAny().isEmpty())
-                    .toList();
             Optional<Boolean> made =
-                    PlannedPathCheck.willExist(path(args, args.removes().get()), certain);
+                    PlannedPathCheck.mayExist(path(args, args.removes().get()), earlier);
             if (made.isPresent()) {
                 need = made.get() ? new Need.Yes() : new Need.No("the `removes` path does not exist");
             }
@@ -138,12 +123,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                         "the working directory " + directory + " does not exist",
                         "create it first, or correct `chdir`",
                         Change.Lifted.BY_ACTS);
-            case Need.MissingUnit(String unit) ->
-                new Change.Blocked<>(
-                        "`disrupts` names " + unit + ", but no host in the play has that unit, so no guard would apply",
-                        "correct the name; if the command interrupts something that is not a unit, use `disrupts:"
-                                + " host`",
-                        Change.Lifted.BY_ACTS);
+            case Need.MissingUnit(String unit) -> DisruptedUnitCheck.blocked(unit);
             case Need.Yes _ -> {
                 Act act = Act.quiet(
                         kind(args),
@@ -156,7 +136,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                                         .orElse(""),
                         new Step.Run(CommandScript.run(call)));
                 if (act.kind() == Act.Kind.REMOVE) {
-                    act = act.withEffects(List.of(new PossibleRemoval()));
+                    act = act.withEffects(List.of(new PlannedPathCheck.PossibleRemoval()));
                 }
                 yield new Change.Some<>(
                         List.of(act.withAddedEffects(args.disruption().stream().toList())),
@@ -221,58 +201,22 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
-        Ran ran = call.args().options().disruptsHost()
-                ? runAndAwaitReboot(host, call)
-                : run(host, CommandScript.run(call));
-        if (!call.args().options().ok().contains(ran.status())) {
+        CommandOptions options = call.args().options();
+        Script script = CommandScript.run(call);
+        Ran ran = CommandResultFormat.trimmed(
+                options.disruptsHost()
+                        ? CommandRunner.runAndAwaitReboot(
+                                host, script, options.ok().getFirst())
+                        : CommandRunner.run(host, script));
+        if (!options.ok().contains(ran.status())) {
             throw CommandResultFormat.failure(isSecret(call) ? "the command" : "`" + shown(call) + "`", ran);
         }
         return CommandResultFormat.write(ran);
     }
 
-    /**
-     * Runs a command that may reboot the host, and waits for the reboot to finish. {@code systemctl reboot} returns
-     * while services are still running, so without the wait the rollout would disrupt the next host before the
-     * current host is down.
-     */
-    private Ran runAndAwaitReboot(HostAccess host, ModuleCall<A> call) throws Failure, InterruptedException {
-        CommandOptions options = call.args().options();
-        PossibleReboot reboot = PossibleReboot.on(host, options.deadline());
-        // If the shutdown kills the command, its status is lost; the reboot counts as success.
-        Ran cutOff = new Ran(
-                options.ok().getFirst(),
-                "",
-                "",
-                Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
-                0);
-        Ran ran;
-        try {
-            ran = run(host, CommandScript.run(call));
-        } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE && reboot.await()) {
-                return cutOff;
-            }
-            throw failure;
-        }
-        return reboot.await() && ran.status() > SIGNAL_STATUS_BASE ? cutOff : ran;
-    }
-
     @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return argumentNames.contains("disrupts");
-    }
-
-    private static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {
-        Instant start = Instant.now();
-        Countdown time = Countdown.stopwatch();
-        ScriptResult reply = host.run(script);
-        double seconds = Math.round(time.elapsed().toNanos() / 1e6) / 1e3;
-        return new Ran(
-                reply.status(),
-                CommandResultFormat.trimmed(reply.out()),
-                CommandResultFormat.trimmed(reply.err()),
-                start.truncatedTo(ChronoUnit.MILLIS).toString(),
-                seconds);
     }
 
     @Override

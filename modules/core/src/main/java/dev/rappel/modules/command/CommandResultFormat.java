@@ -16,8 +16,12 @@ final class CommandResultFormat {
 
     private CommandResultFormat() {}
 
-    /** Removes the last line break. */
-    static String trimmed(String output) {
+    /** Removes the last line break from each output. */
+    static Ran trimmed(Ran ran) {
+        return new Ran(ran.status(), trimmed(ran.out()), trimmed(ran.err()), ran.start(), ran.seconds());
+    }
+
+    private static String trimmed(String output) {
         String text = output.endsWith("\n") ? output.substring(0, output.length() - 1) : output;
         return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
     }

@@ -22,6 +22,20 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
         public Verdicts {
             judged = List.copyOf(judged);
         }
+
+        Optional<ModuleCall.Judged> firstFalse() {
+            return judged.stream()
+                    .filter(j -> j.truth().equals(Optional.of(false)))
+                    .findFirst();
+        }
+
+        /** Returns a check for each condition that the plan cannot evaluate. */
+        List<Act> pendingChecks() {
+            return judged.stream()
+                    .filter(j -> j.truth().isEmpty())
+                    .map(j -> Act.quiet(Act.Kind.CHECK, j.text(), "known later"))
+                    .toList();
+        }
     }
 
     @Override
@@ -36,21 +50,15 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
 
     @Override
     public Change<Verdicts> diff(Verdicts state, ModuleCall<AssertArguments> call) {
-        Optional<ModuleCall.Judged> failed = with(state, Optional.of(false)).findFirst();
+        Optional<ModuleCall.Judged> failed = state.firstFalse();
         if (failed.isPresent()) {
             return new Change.Blocked<>(
                     call.args().failMsg().map(m -> m + "; ").orElse("") + why(failed.get()),
                     "fix the cause, or correct the assertion",
                     Change.Lifted.BY_RESULTS);
         }
-        List<Act> later = with(state, Optional.empty())
-                .map(j -> Act.quiet(Act.Kind.CHECK, j.text(), "known later"))
-                .toList();
+        List<Act> later = state.pendingChecks();
         return later.isEmpty() ? new Change.None<>() : new Change.Some<>(later, state, Set.of());
-    }
-
-    private static java.util.stream.Stream<ModuleCall.Judged> with(Verdicts state, Optional<Boolean> truth) {
-        return state.judged().stream().filter(j -> j.truth().equals(truth));
     }
 
     private static String why(ModuleCall.Judged failed) {

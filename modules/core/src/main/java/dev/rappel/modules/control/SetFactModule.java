@@ -22,12 +22,8 @@ public final class SetFactModule implements ReadOnlyModule<SetFactArguments, Set
     @Override
     public ObservationMethod<Variables> observe(ModuleCall<SetFactArguments> call) {
         SequencedMap<String, Value> values = new LinkedHashMap<>();
-        call.args().facts().forEach((name, value) -> values.put(name, kept(call, name, value)));
+        call.args().facts().forEach((name, value) -> values.put(name, call.value(name, value)));
         return new ObservationMethod.Known<>(new Variables(new Value.MapValue(values)));
-    }
-
-    private static Value kept(ModuleCall<SetFactArguments> call, String name, Value value) {
-        return call.secret().contains(name) ? new Value.Secret(value) : value;
     }
 
     @Override

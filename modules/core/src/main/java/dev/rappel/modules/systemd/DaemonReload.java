@@ -4,6 +4,8 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.modules.ScriptFactory;
@@ -17,7 +19,7 @@ import java.util.Set;
  */
 final class DaemonReload {
     /** The paths that systemd and its standard generators read. */
-    private static final List<String> SOURCES = List.of(
+    static final List<String> SOURCES = List.of(
             "/etc/systemd",
             "/run/systemd/system",
             "/usr/local/lib/systemd",
@@ -28,20 +30,25 @@ final class DaemonReload {
             "/etc/init.d",
             "/etc/containers/systemd");
 
-    private static final String SUBJECT = "systemd";
+    static final String SUBJECT = "systemd";
     private static final String NEEDED = "NeedDaemonReload";
-    private static final String QUERY = ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
-    private static final Step RELOAD =
-            UnitChangePlanner.run(ScriptFactory.text(DaemonReload.class, "daemon-reload.sh"));
+    static final String QUERY = ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
+    static final Step RELOAD = UnitChangePlanner.run(ScriptFactory.text(DaemonReload.class, "daemon-reload.sh"));
 
     static final Undo UNDO = new Undo.Steps(List.of(), List.of(RELOAD));
 
     private DaemonReload() {}
 
     static ObservationMethod<UnitState> observe() {
-        return new ObservationMethod.Scripted<>(
-                ScriptFactory.reading(QUERY, SOURCES.toArray(String[]::new)),
-                reply -> state(!reply.out().isBlank()));
+        return new ObservationMethod.Scripted<>(query(), DaemonReload::read);
+    }
+
+    static Script query() {
+        return ScriptFactory.reading(QUERY, SOURCES.toArray(String[]::new));
+    }
+
+    static UnitState read(ScriptResult reply) {
+        return state(!reply.out().isBlank());
     }
 
     private static UnitState state(boolean needed) {
@@ -53,7 +60,7 @@ final class DaemonReload {
                 .filter(act -> act.kind().changes())
                 .map(act -> act.subject() + "/")
                 .anyMatch(path -> SOURCES.stream().anyMatch(source -> path.startsWith(source + "/")));
-        return changed ? state(true) : observed;
+        return changed ? observed.with(NEEDED, "yes") : observed;
     }
 
     /**

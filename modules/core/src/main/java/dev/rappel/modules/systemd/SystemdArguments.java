@@ -79,6 +79,19 @@ public record SystemdArguments(
         }
     }
 
+    /** Returns the arguments of a task that only names a unit. */
+    static SystemdArguments of(String unit) {
+        return new SystemdArguments(
+                Optional.of(unit),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                true,
+                Optional.empty());
+    }
+
     /** Whether the unit must be running after the task. */
     boolean wantsRunning() {
         return state.filter(wanted -> wanted != State.STOPPED).isPresent();

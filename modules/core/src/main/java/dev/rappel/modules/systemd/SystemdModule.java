@@ -70,6 +70,11 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
         if (call.args().name().isEmpty()) {
             return DaemonReload.predict(observed, earlier);
         }
+        return predict(observed, call.args().reads(), earlier);
+    }
+
+    /** Predicts a unit's state; {@code reads} lists further files that its process is started from. */
+    static UnitState predict(UnitState observed, List<String> reads, List<Act> earlier) {
         UnitState state = observed;
         for (Act act : earlier) {
             if (act.kind() == Act.Kind.CHECK) {
@@ -90,9 +95,9 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 }
             } else if (UnitFileMatcher.isDropIn(path, names) || path.equals(state.get("SourcePath"))) {
                 state = withChangedUnitFile(state);
-            } else if (Stream.concat(state.files().stream(), call.args().reads().stream())
+            } else if (Stream.concat(state.files().stream(), reads.stream())
                             .anyMatch(file -> file.equals(path) || redirectsPath(file, act))
-                    || call.args().reads().stream().anyMatch(files -> matchesPath(files, path))) {
+                    || reads.stream().anyMatch(files -> matchesPath(files, path))) {
                 state = state.differs(true);
             } else if (running.isPresent()) {
                 state = UnitChangePlanner.after(state, running.get() ? UnitAction.START : UnitAction.STOP);
@@ -179,7 +184,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
 
     @Override
     public Undo undo(UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
-        return call.args().name().isEmpty() ? DaemonReload.UNDO : UnitRollback.of(before, call, change);
+        return call.args().name().isEmpty() ? DaemonReload.UNDO : UnitRollback.of(before, call, change.acts());
     }
 
     @Override

@@ -164,16 +164,13 @@ final class UnitChangePlanner {
             }
         }
         if (restart) {
-            acts.add(disrupting(state, UnitAction.RESTART, Disruption.Extent.TEMPORARY));
+            acts.add(enqueue(state, UnitAction.RESTART));
         } else if (start) {
-            acts.add(act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ENQUEUE_JOB)
-                    .withAddedEffects(List.of(
-                            new ServiceStart(new Disruption.Unit(state.unit())),
-                            new PlannedUnitState(state.id(), true))));
+            acts.add(enqueue(state, UnitAction.START));
         } else if (reload) {
-            acts.add(UnitReload.act(state, args));
+            acts.add(UnitReload.act(state, args.deadline()));
         } else if (stops) {
-            acts.add(disrupting(state, UnitAction.STOP, Disruption.Extent.LASTING));
+            acts.add(enqueue(state, UnitAction.STOP));
         }
         if (masks) {
             acts.add(file(state, UnitAction.MASK));
@@ -268,19 +265,26 @@ final class UnitChangePlanner {
                 .withEffects(List.of(verb));
     }
 
-    private static Act disrupting(UnitState state, UnitAction verb, Disruption.Extent extent) {
-        return new Act(
+    private static Act enqueue(UnitState state, UnitAction verb) {
+        return job(
+                state, verb, run(UnitScripts.ENQUEUE_JOB, new Value.Text(state.unit()), new Value.Text(verb.word())));
+    }
+
+    /** Returns the act that starts, restarts or stops the unit with the given step. */
+    static Act job(UnitState state, UnitAction verb, Step step) {
+        Disruption.Unit unit = new Disruption.Unit(state.unit());
+        PlannedUnitState after = new PlannedUnitState(state.id(), verb != UnitAction.STOP);
+        if (verb == UnitAction.START) {
+            return Act.quiet(Act.Kind.CHANGE, state.unit(), verb.word(), step)
+                    .withEffects(List.of(verb, new ServiceStart(unit), after));
+        }
+        Disruption.Extent extent = after.running() ? Disruption.Extent.TEMPORARY : Disruption.Extent.LASTING;
+        return Act.quiet(
                         Act.Kind.INTERRUPT,
                         state.unit(),
                         verb.word() + DependentUnits.describe(state.dependents()),
-                        Optional.empty(),
-                        true,
-                        List.of(run(
-                                UnitScripts.ENQUEUE_JOB, new Value.Text(state.unit()), new Value.Text(verb.word()))))
-                .withEffects(List.of(
-                        verb,
-                        new Disruption(new Disruption.Unit(state.unit()), extent),
-                        new PlannedUnitState(state.id(), verb != UnitAction.STOP)));
+                        step)
+                .withAddedEffects(List.of(verb, new Disruption(unit, extent), after));
     }
 
     static Step run(String script, Value... parameters) {

@@ -20,13 +20,14 @@ final class UnitFileActions {
         """;
 
     /**
-     * Runs the action and records the changed links. $1 unit, $2 enable, disable, mask or unmask.
+     * Runs the action and records the changed links. $1 unit, $2 enable, disable, mask or unmask, $3 an
+     * optional option of systemctl.
      */
     static final String CHANGE = COMMON + """
         umask 022
         rm -f "$note.changed"
         mkdir -p "${note%/*}" && links > "$note" || exit
-        systemctl --quiet "$2" -- "$1" || exit
+        systemctl --quiet ${3:+"$3"} "$2" -- "$1" || exit
         # What was said to hold until the next boot is somewhere else; the unit itself may be gone by now.
         case $2 in disable | unmask) systemctl --quiet --runtime "$2" -- "$1" 2>/dev/null ;; esac
         changed

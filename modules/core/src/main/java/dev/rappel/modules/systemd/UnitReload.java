@@ -9,6 +9,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Reloads a running unit, and reloads it again once a rollback has restored its files. */
 final class UnitReload {
@@ -30,19 +31,19 @@ final class UnitReload {
      * Returns the reload action. A reload counts as a disruption because it can kill the process. For example, etcd
      * exits on SIGHUP.
      */
-    static Act act(UnitState state, SystemdArguments args) {
-        return Act.quiet(Act.Kind.INTERRUPT, state.unit(), UnitAction.RELOAD.word(), step(state, args, "reload"))
+    static Act act(UnitState state, Optional<Duration> deadline) {
+        return Act.quiet(Act.Kind.INTERRUPT, state.unit(), UnitAction.RELOAD.word(), step(state, deadline, "reload"))
                 .withAddedEffects(List.of(
                         UnitAction.RELOAD,
                         new Disruption(new Disruption.Unit(state.unit()), Disruption.Extent.TEMPORARY)));
     }
 
     static Step undo(UnitState before, SystemdArguments args) {
-        return step(before, args, "rollback");
+        return step(before, args.deadline(), "rollback");
     }
 
-    private static Step step(UnitState state, SystemdArguments args, String mode) {
-        Duration deadline = args.deadline().orElseGet(() -> UnitTimeouts.of(state.properties()));
+    private static Step step(UnitState state, Optional<Duration> given, String mode) {
+        Duration deadline = given.orElseGet(() -> UnitTimeouts.of(state.properties()));
         return new Step.Run(Script.of(SCRIPT, deadline, new Value.Text(state.unit()), new Value.Text(mode)));
     }
 }

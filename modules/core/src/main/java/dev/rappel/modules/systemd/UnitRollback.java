@@ -1,7 +1,6 @@
 package dev.rappel.modules.systemd;
 
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
@@ -25,11 +24,11 @@ final class UnitRollback {
 
     private UnitRollback() {}
 
-    static Undo of(UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
+    static Undo of(UnitState before, ModuleCall<SystemdArguments> call, List<Act> acts) {
         Value unit = new Value.Text(before.unit());
         List<Step> steps = new ArrayList<>();
         List<Step> cleanup = new ArrayList<>();
-        for (Act act : change.acts().reversed()) {
+        for (Act act : acts.reversed()) {
             Optional<UnitAction> linked = UnitAction.of(act).filter(UnitAction::isAboutLinks);
             if (linked.isPresent()) {
                 Value word = new Value.Text(linked.get().word());
@@ -48,10 +47,10 @@ final class UnitRollback {
                                         UnitScripts.DROP_IN, unit, file, call.text("drop_ins", old), written));
             }
         }
-        if (change.acts().stream().flatMap(act -> act.effects(UnitAction.class)).anyMatch(UnitAction.RELOAD::equals)) {
+        if (acts.stream().flatMap(act -> act.effects(UnitAction.class)).anyMatch(UnitAction.RELOAD::equals)) {
             return new Undo.Steps(steps, List.of(UnitReload.undo(before, call.args())), cleanup);
         }
-        boolean runs = !before.isRunningOneshot() && change.acts().stream().anyMatch(UnitChangePlanner::affectsProcess);
+        boolean runs = !before.isRunningOneshot() && acts.stream().anyMatch(UnitChangePlanner::affectsProcess);
         Step then = runs
                 ? new Step.Run(new Script(
                         UnitScripts.RESTORE_RUN_STATE,

@@ -46,7 +46,7 @@ final class UnitScripts {
     /**
      * Records the running dependents that stop with a unit, so that rollback can start them again.
      */
-    private static final String DEPENDENTS = DependentUnits.SCRIPT + """
+    static final String DEPENDENTS = DependentUnits.SCRIPT + """
         with=/run/rappel/with/$u
         note_dependents() {
           rm -f "$with"

@@ -178,8 +178,7 @@ final class UnitWatch {
                 .orElse("systemd cannot execute the binary");
     }
 
-    private static List<String> journal(HostAccess host, String unit, Duration elapsed)
-            throws Failure, InterruptedException {
+    static List<String> journal(HostAccess host, String unit, Duration elapsed) throws Failure, InterruptedException {
         return host.run(Script.of(
                         UnitScripts.JOURNAL,
                         POLL_TIMEOUT,

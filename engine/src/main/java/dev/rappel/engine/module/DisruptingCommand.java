@@ -1,0 +1,45 @@
+package dev.rappel.engine.module;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A command, found in a user's command line, that starts or interrupts a unit or the host. Only the text is examined,
+ * so what another program does in turn stays unknown.
+ *
+ * @param unit the unit as written; empty if the command does not name one literally, so that it may affect any
+ * @param detached whether it may take effect after the command line has returned
+ */
+public record DisruptingCommand(Action action, Optional<String> unit, boolean detached) {
+    /** What the command does. */
+    public enum Action {
+        /** Starts the unit, which interrupts nothing. */
+        START,
+        STOP,
+        RESTART,
+        /** Reloads the unit. That can kill a process that does not handle the signal. */
+        RELOAD,
+        /** Signals or stops processes, containers or units that the text does not identify. */
+        KILL,
+        /** Reboots or powers off the host. */
+        SHUTDOWN
+    }
+
+    /** Finds the commands in a shell script, in order. */
+    public static List<DisruptingCommand> inScript(String script) {
+        return DisruptingCommandFinder.inScript(script);
+    }
+
+    /** Finds the commands in a program's arguments and standard input, in order. */
+    public static List<DisruptingCommand> inArguments(List<String> commandLine, String input) {
+        return DisruptingCommandFinder.inArguments(commandLine, List.of(input));
+    }
+
+    public boolean interrupts() {
+        return action != Action.START;
+    }
+
+    DisruptingCommand asDetached() {
+        return new DisruptingCommand(action, unit, true);
+    }
+}

@@ -1,0 +1,238 @@
+package dev.rappel.modules.command;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.command.CommandState.Ran;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Ansible's {@code command}, {@code shell}, {@code raw} and {@code script}. A command that fails is a result, which
+ * the task's conditions may accept. What the command line stops or restarts is guarded without being declared.
+ */
+public final class AnsibleCommandModule<A extends Record & AnsibleCommand> implements Module<A, AnsibleCommandState> {
+    public static final ModuleSpec<AnsibleCommandArguments> COMMAND = ModuleSpec.of(
+            "ansible.builtin.command", AnsibleCommandArguments.class, "Runs a command without a shell.", """
+            - command: appctl init
+            """);
+
+    public static final ModuleSpec<AnsibleShellArguments> SHELL =
+            ModuleSpec.of("ansible.builtin.shell", AnsibleShellArguments.class, "Runs a shell script.", """
+            - shell: dpkg -l > /srv/packages.txt
+            """);
+
+    public static final ModuleSpec<AnsibleRawArguments> RAW = ModuleSpec.of(
+            "ansible.builtin.raw", AnsibleRawArguments.class, "Runs a command line in the login shell.", """
+            - raw: uptime
+            """);
+
+    public static final ModuleSpec<AnsibleScriptArguments> SCRIPT = ModuleSpec.of(
+            "ansible.builtin.script", AnsibleScriptArguments.class, "Runs a local script on the host.", """
+            - script: setup.sh --all
+            """);
+
+    private final ModuleSpec<A> spec;
+
+    public AnsibleCommandModule(ModuleSpec<A> spec) {
+        this.spec = spec;
+    }
+
+    @Override
+    public ModuleSpec<A> spec() {
+        return spec;
+    }
+
+    @Override
+    public ObservationMethod<AnsibleCommandState> observe(ModuleCall<A> call) {
+        if (call.done().isPresent()) {
+            return new ObservationMethod.Known<>(AnsibleCommandState.NEEDED.withResult(
+                    CommandResultFormat.read(call.done().get())));
+        }
+        A args = call.args();
+        if (args.safety().readOnly()
+                || args.safety().disrupts().isPresent()
+                || args instanceof AnsibleScriptArguments) {
+            return new ObservationMethod.Direct<>(host -> observe(host, call));
+        }
+        return args.context().isConditional()
+                ? new ObservationMethod.Scripted<>(AnsibleCommandScript.check(call), AnsibleCommandModule::readPaths)
+                : new ObservationMethod.Known<>(AnsibleCommandState.NEEDED);
+    }
+
+    private AnsibleCommandState observe(HostAccess host, ModuleCall<A> call) throws Failure, InterruptedException {
+        A args = call.args();
+        AnsibleCommandState paths = args.context().isConditional()
+                ? readPaths(host.run(AnsibleCommandScript.check(call)))
+                : AnsibleCommandState.NEEDED;
+        Optional<LocalScript> script =
+                args instanceof AnsibleScriptArguments local ? LocalScript.read(local) : Optional.empty();
+        CommandDisruptions disruptions = CommandDisruptions.of(args, script);
+        Optional<String> unit = disruptions.declaredUnit();
+        boolean unitMissing =
+                unit.isPresent() && !paths.isSkipped() && DisruptedUnitCheck.isMissingEverywhere(host, unit.get());
+        AnsibleCommandState state = new AnsibleCommandState(
+                paths.created(), paths.removed(), script, unit.filter(_ -> unitMissing), Optional.empty());
+        boolean runsNow = isReadOnly(args, disruptions) && !state.isSkipped() && !lacksScript(state, args);
+        return runsNow ? state.withResult(CommandRunner.run(host, AnsibleCommandScript.run(call, script))) : state;
+    }
+
+    private static AnsibleCommandState readPaths(ScriptResult reply) throws Failure {
+        Map<String, String> paths = ScriptFactory.parseOutput(reply, "cannot determine whether the command is needed");
+        return AnsibleCommandState.NEEDED.withPaths(
+                Optional.ofNullable(paths.get("creates")), Optional.ofNullable(paths.get("removes")));
+    }
+
+    /** A command that starts or interrupts something never runs during planning, whatever the task says. */
+    private static boolean isReadOnly(AnsibleCommand args, CommandDisruptions disruptions) {
+        return args.safety().readOnly()
+                && disruptions.found().isEmpty()
+                && disruptions.declared().isEmpty();
+    }
+
+    /** Returns whether the task is read-only, without the file of a {@code script} task at hand. */
+    private boolean isReadOnly(ModuleCall<A> call) {
+        return call.args().safety().readOnly()
+                && isReadOnly(call.args(), CommandDisruptions.of(call.args(), Optional.empty()));
+    }
+
+    private static boolean lacksScript(AnsibleCommandState state, AnsibleCommand args) {
+        return args instanceof AnsibleScriptArguments && state.script().isEmpty();
+    }
+
+    @Override
+    public AnsibleCommandState predict(AnsibleCommandState observed, ModuleCall<A> call, List<Act> earlier) {
+        AnsibleCommand.Context context = call.args().context();
+        if (observed.ran().isPresent() || isReadOnly(call)) {
+            return observed;
+        }
+        Optional<String> creates = Optional.of(context.creates()).filter(path -> !path.isEmpty());
+        Optional<String> removes = Optional.of(context.removes()).filter(path -> !path.isEmpty());
+        return observed.withPaths(
+                creates.flatMap(path -> PlannedPathCheck.willExist(context.resolve(path), earlier))
+                        .map(exists -> creates.filter(_ -> exists))
+                        .orElse(observed.created()),
+                removes.flatMap(path -> PlannedPathCheck.mayExist(context.resolve(path), earlier))
+                        .map(exists -> removes.filter(_ -> !exists))
+                        .orElse(observed.removed()));
+    }
+
+    @Override
+    public boolean seesAnything(ModuleCall<A> call) {
+        return isReadOnly(call);
+    }
+
+    @Override
+    public boolean mayChangeHost(ModuleCall<A> call) {
+        return !isReadOnly(call) || call.args() instanceof AnsibleScriptArguments;
+    }
+
+    @Override
+    public boolean changesAnything(ModuleCall<A> call, List<Act> acts) {
+        return !acts.isEmpty() || !isReadOnly(call);
+    }
+
+    @Override
+    public Change<AnsibleCommandState> diff(AnsibleCommandState state, ModuleCall<A> call) {
+        if (state.ran().isPresent() || state.isSkipped()) {
+            return new Change.None<>();
+        }
+        if (call.args() instanceof AnsibleScriptArguments local
+                && state.script().isEmpty()) {
+            return new Change.Blocked<>(
+                    "the script " + local.path() + " does not exist",
+                    "correct the path, or put the script into the role's files directory",
+                    Change.Lifted.BY_ACTS);
+        }
+        if (state.missingUnit().isPresent()) {
+            return DisruptedUnitCheck.blocked(state.missingUnit().get());
+        }
+        return new Change.Some<>(List.of(plan(state, call)), state, AnsibleCommandResult.UNKNOWN);
+    }
+
+    /** Carries what {@link #act} must know about the command's interruptions. */
+    private record Recognized(boolean mayReboot, boolean detached) implements Effect {}
+
+    private Act plan(AnsibleCommandState state, ModuleCall<A> call) {
+        A args = call.args();
+        AnsibleCommand.Context context = args.context();
+        CommandDisruptions disruptions = CommandDisruptions.of(args, state.script());
+        boolean secret = AnsibleCommandScript.isSecret(call);
+        List<Effect> effects = new ArrayList<>(
+                disruptions.effects(state.script().map(LocalScript::text).orElse(args.text())));
+        effects.add(new Recognized(disruptions.mayReboot(), disruptions.isDetached()));
+        Act.Kind kind = disruptions.targets().isEmpty() ? Act.Kind.CHANGE : Act.Kind.INTERRUPT;
+        String subject = secret ? "a command" : subject(state, args);
+        if (!context.creates().isEmpty() && !call.secret().contains("creates")) {
+            kind = Act.Kind.CREATE;
+            subject = context.resolve(context.creates());
+        } else if (!context.removes().isEmpty() && !call.secret().contains("removes")) {
+            kind = Act.Kind.REMOVE;
+            subject = context.resolve(context.removes());
+            effects.add(new PlannedPathCheck.PossibleRemoval());
+        }
+        String shown = secret
+                ? "a command containing a secret, visible in the host's process list while it runs"
+                : args.text().strip().replace("\n", "⏎");
+        return Act.quiet(
+                        kind,
+                        subject,
+                        "runs " + shown + disruptions.describe(),
+                        new Step.Run(AnsibleCommandScript.run(call, state.script())))
+                .withAddedEffects(effects);
+    }
+
+    private static String subject(AnsibleCommandState state, AnsibleCommand args) {
+        String program = args.commandLine().getFirst();
+        return state.script().map(LocalScript::name).orElse(program.isEmpty() ? "the login shell" : program);
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
+        Script script = ((Step.Run) act.steps().getFirst()).script();
+        Recognized recognized = act.effects(Recognized.class).findFirst().orElseThrow();
+        if (recognized.detached() && host.interruptsMembers()) {
+            throw Failure.of(Failure.Kind.REFUSED, "the command was not run")
+                    .why("it interrupts a cluster member in the background, so the next member could go down too")
+                    .help("let the command wait: remove `&`, `--no-block`, `at` or `systemd-run`");
+        }
+        Ran ran = recognized.mayReboot()
+                ? CommandRunner.runAndAwaitReboot(host, script, 0)
+                : CommandRunner.run(host, script);
+        return CommandResultFormat.write(ran);
+    }
+
+    /**
+     * A command that the plan cannot evaluate is not assumed to interrupt anything, or every such command would reorder
+     * the hosts. If it does interrupt a member, the guard still applies and transfers leadership first.
+     */
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return argumentNames.contains("disrupts");
+    }
+
+    @Override
+    public Undo undo(AnsibleCommandState before, ModuleCall<A> call, Change.Some<AnsibleCommandState> change) {
+        return new Undo.Impossible("the effects of a command are unknown");
+    }
+
+    @Override
+    public Value.MapValue result(AnsibleCommandState state, ModuleCall<A> call) {
+        return AnsibleCommandResult.of(state, call);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.rappel.modules.command;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.command.CommandState.Ran;
+import dev.rappel.modules.host.PossibleReboot;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** Runs and times the script of a user's command. */
+final class CommandRunner {
+    /** The offset that a shell adds to the signal number to form the exit status of a killed command. */
+    private static final int SIGNAL_STATUS_BASE = 128;
+
+    private CommandRunner() {}
+
+    /** Returns the command's status and its unmodified output. */
+    static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {
+        String start = now();
+        Countdown time = Countdown.stopwatch();
+        ScriptResult reply = host.run(script);
+        double seconds = Math.round(time.elapsed().toNanos() / 1e6) / 1e3;
+        return new Ran(reply.status(), reply.out(), reply.err(), start, seconds);
+    }
+
+    /**
+     * Runs a command that may reboot the host, and waits for the reboot to finish. {@code systemctl reboot} returns
+     * while services are still running, so without the wait the rollout would disrupt the next host before the
+     * current host is down.
+     *
+     * @param success the status to report if the shutdown kills the command, whose own status is then lost
+     */
+    static Ran runAndAwaitReboot(HostAccess host, Script script, int success) throws Failure, InterruptedException {
+        PossibleReboot reboot = PossibleReboot.on(host, script.deadline());
+        Ran cutOff = new Ran(success, "", "", now(), 0);
+        Ran ran;
+        try {
+            ran = run(host, script);
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE && reboot.await()) {
+                return cutOff;
+            }
+            throw failure;
+        }
+        return reboot.await() && ran.status() > SIGNAL_STATUS_BASE ? cutOff : ran;
+    }
+
+    private static String now() {
+        return Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
+    }
+}

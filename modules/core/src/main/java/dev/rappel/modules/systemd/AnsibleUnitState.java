@@ -1,0 +1,86 @@
+package dev.rappel.modules.systemd;
+
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.ScriptFactory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/**
+ * The state of a unit, for Ansible's {@code systemd_service}.
+ *
+ * @param unit the properties that decisions are based on
+ * @param status the output of {@code systemctl show}, which the task returns
+ * @param predicted whether earlier tasks change the unit, so that {@code status} will differ
+ * @param changed whether the task changes the unit, or has changed it
+ */
+public record AnsibleUnitState(
+        UnitState unit, SequencedMap<String, String> status, boolean predicted, boolean changed) {
+    private static final String SCRIPT = "# The status of a unit\n" + DependentUnits.SCRIPT + "changed_unit_files() (\n"
+            + DaemonReload.QUERY + ")\n" + ScriptFactory.text(AnsibleUnitState.class, "unit-status.sh");
+
+    /** The property that is set if a generator creates the unit at the next daemon-reload. */
+    private static final String GENERATED = "generated";
+
+    static ObservationMethod<AnsibleUnitState> observe(AnsibleSystemdArguments args) {
+        if (args.name().isEmpty()) {
+            return new ObservationMethod.Scripted<>(
+                    DaemonReload.query(),
+                    reply -> new AnsibleUnitState(DaemonReload.read(reply), new LinkedHashMap<>(), false, false));
+        }
+        String unit = UnitName.withType(args.name().get());
+        List<String> parameters = new ArrayList<>(List.of(
+                unit,
+                Boolean.toString(args.enabled().isPresent() || args.masked().isPresent()),
+                Boolean.toString(
+                        args.wants(SystemdArguments.State.STOPPED) || args.wants(SystemdArguments.State.RESTARTED))));
+        if (args.reloadsManager()) {
+            parameters.addAll(DaemonReload.SOURCES);
+        }
+        return new ObservationMethod.Scripted<>(
+                ScriptFactory.reading(SCRIPT, parameters.toArray(String[]::new)), reply -> read(unit, reply));
+    }
+
+    private static AnsibleUnitState read(String unit, ScriptResult reply) throws Failure {
+        List<String> lines = reply.out().lines().toList();
+        int separator = lines.indexOf("--");
+        if (!reply.ok() || separator < 0) {
+            throw StepRunner.failure("cannot read the state of " + unit + " from systemd", reply);
+        }
+        SequencedMap<String, String> status = NameValueParser.pairs(lines.subList(separator, lines.size()));
+        status.replaceAll((_, value) -> value.strip());
+        Map<String, String> properties = new HashMap<>(status);
+        properties.putAll(NameValueParser.pairs(lines.subList(0, separator)));
+        // The process is not compared with its files, so a rollback must not record that they match.
+        return new AnsibleUnitState(
+                new UnitState(unit, properties, true, false, List.of(), Map.of(), false), status, false, false);
+    }
+
+    /** Whether systemd knows the unit, or will when it next looks for it. */
+    boolean exists() {
+        return !unit.get("LoadState").equals("not-found")
+                || !unit.get("UnitFileState").isEmpty()
+                || !unit.get(GENERATED).isEmpty();
+    }
+
+    /** Whether the unit is active or being started. */
+    boolean isRunning() {
+        return unit.active() || unit.get("ActiveState").equals("activating");
+    }
+
+    /** Whether {@code enabled: true} has nothing to do. That includes units that cannot be enabled. */
+    boolean isEnabled() {
+        return List.of("enabled", "static", "generated", "transient").contains(unit.get("UnitFileState"));
+    }
+
+    boolean isMasked() {
+        return unit.get("UnitFileState").equals("masked");
+    }
+}
