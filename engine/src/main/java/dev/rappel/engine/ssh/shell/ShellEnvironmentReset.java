@@ -60,8 +60,7 @@ public final class ShellEnvironmentReset {
     /** Returns {@link #RESET}. A local shell keeps its working directory, and saves {@code PATH} for user commands. */
     static String script(Connection connection) {
         return connection.target().isLocal()
-                ? "rappel_local_path=$PATH rappel_local_directory=$PWD\n" + RESET
-                        + "rappel_script_path=$PATH; cd \"$rappel_local_directory\"\n"
+                ? RESET + "rappel_local_path=$rappel_path rappel_script_path=$PATH; cd \"$rappel_directory\"\n"
                 : RESET;
     }
 }
