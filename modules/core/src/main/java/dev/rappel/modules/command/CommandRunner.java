@@ -21,7 +21,7 @@ final class CommandRunner {
     static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {
         String start = now();
         Countdown time = Countdown.stopwatch();
-        ScriptResult reply = host.run(script);
+        ScriptResult reply = host.runShowingOutput(script);
         double seconds = Math.round(time.elapsed().toNanos() / 1e6) / 1e3;
         return new Ran(reply.status(), reply.out(), reply.err(), start, seconds);
     }
