@@ -1,5 +1,8 @@
 package dev.rappel.modules;
 
+import dev.rappel.modules.file.ansible.TempfileModule;
+import dev.rappel.modules.file.ansible.FetchModule;
+
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.AnsibleModuleSource;
 import dev.rappel.modules.file.SlurpModule;
@@ -43,6 +46,10 @@ public final class AnsibleFileModules implements AnsibleModuleSource {
                         .withAliases(pathAliases("destfile=path", "content=block")),
                 AnsibleModule.of(AnsibleEditModule.REPLACE, () -> new AnsibleEditModule<>(AnsibleEditModule.REPLACE))
                         .withAliases(pathAliases("destfile=path")),
+                AnsibleModule.of(AnsibleEditModule.INI_FILE, () -> new AnsibleEditModule<>(AnsibleEditModule.INI_FILE))
+                        .withAliases(Map.of("dest", "path")),
+                AnsibleModule.of(TempfileModule.SPEC, TempfileModule::new),
+                AnsibleModule.of(FetchModule.SPEC, FetchModule::new),
                 AnsibleModule.of(SlurpModule.SPEC, SlurpModule::new).withAliases(Map.of("path", "src")),
                 AnsibleModule.of(FindModule.SPEC, FindModule::new)
                         .withAliases(Map.of(

@@ -1,5 +1,8 @@
 package dev.rappel.modules;
 
+import dev.rappel.modules.file.ansible.TempfileModule;
+import dev.rappel.modules.file.ansible.FetchModule;
+
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.modules.account.GroupModule;
@@ -62,6 +65,8 @@ public final class GenericModules implements ModuleSource {
                 new ModuleRegistration(ReplaceModule.SPEC, ReplaceModule::new),
                 new ModuleRegistration(SlurpModule.SPEC, SlurpModule::new),
                 new ModuleRegistration(FindModule.SPEC, FindModule::new),
+                new ModuleRegistration(TempfileModule.SPEC, TempfileModule::new),
+                new ModuleRegistration(FetchModule.SPEC, FetchModule::new),
                 new ModuleRegistration(PingModule.SPEC, PingModule::new),
                 new ModuleRegistration(GetentModule.SPEC, GetentModule::new),
                 new ModuleRegistration(PackageFactsModule.SPEC, PackageFactsModule::new),

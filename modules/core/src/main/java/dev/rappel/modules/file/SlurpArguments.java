@@ -1,14 +1,16 @@
 package dev.rappel.modules.file;
 
+import dev.rappel.modules.file.path.ExpandedPath;
+
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.modules.file.path.HostPath;
 
 /** Arguments of {@code slurp}. */
 public record SlurpArguments(
-        @Doc("The absolute path of the file on the host. A symbolic link is followed.") @ExampleValue("/etc/machine-id")
+        @Doc("The path of the file on the host. A symbolic link is followed.") @ExampleValue("/etc/machine-id")
         String src) {
     public SlurpArguments {
-        HostPath.of("src", src);
+        ExpandedPath.check("src", src);
     }
 }

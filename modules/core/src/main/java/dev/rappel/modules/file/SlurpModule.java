@@ -1,5 +1,9 @@
 package dev.rappel.modules.file;
 
+import java.util.List;
+import dev.rappel.modules.file.path.ExpandedPath;
+import java.util.LinkedHashMap;
+
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -39,9 +43,12 @@ public final class SlurpModule implements QueryModule<SlurpArguments> {
 
     @Override
     public ObservationMethod<Value.MapValue> observe(ModuleCall<SlurpArguments> call) {
-        String path = call.args().src();
-        return new ObservationMethod.Scripted<>(
-                ScriptFactory.reading(SCRIPT, path, Integer.toString(MAX_BYTES + 1)), reply -> read(path, reply));
+        return ExpandedPath.observe(List.of(call.args().src()), new LinkedHashMap<>(), paths -> {
+            ExpandedPath path = paths.getFirst();
+            return new ObservationMethod.Scripted<>(
+                    ScriptFactory.reading(SCRIPT, path.location().text(), Integer.toString(MAX_BYTES + 1)),
+                    reply -> read(path.text(), reply));
+        });
     }
 
     private static Value.MapValue read(String path, ScriptResult reply) throws Failure {

@@ -38,6 +38,11 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
             - replace: {path: /etc/app.conf, regexp: ^debug, replace: "#debug"}
             """);
 
+    public static final ModuleSpec<IniFileArguments> INI_FILE = ModuleSpec.of(
+            "community.general.ini_file", IniFileArguments.class, "Sets or removes an option or a section in an INI file.", """
+            - ini_file: {path: /etc/app.ini, section: server, option: port, value: "80"}
+            """);
+
     /** Marks a finished edit that would change its own output, so that it is neither verified nor repeated. */
     private static final String NOT_IDEMPOTENT = PathPlan.INTERNAL_PREFIX + "not_idempotent";
 
@@ -58,7 +63,7 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
     }
 
     private PathQuery query(A args, HostPath path) {
-        return attributes(args).query(path, true, Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)));
+        return attributes(args).query(path, args.follow(), Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)));
     }
 
     @Override
@@ -87,7 +92,7 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
         }
         TextEdit.Outcome outcome = edit(args, before);
         outcome.fields().forEach(plan.result()::put);
-        plan.result().put("msg", outcome.applicable() ? "" : outcome.message());
+        plan.result().put("msg", outcome.applicable() ? args.message(Optional.empty(), false) : outcome.message());
         if (!outcome.applicable()) {
             return;
         }
@@ -113,12 +118,7 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
         } else {
             permissionsChange = plan.setPermissions(query, permissions);
         }
-        plan.report()
-                .put(
-                        "msg",
-                        (writes ? outcome.message() : "")
-                                + (writes && permissionsChange ? " and " : "")
-                                + (permissionsChange ? "ownership, perms or SE linux context changed" : ""));
+        plan.report().put("msg", args.message(Optional.of(outcome.message()).filter(_ -> writes), permissionsChange));
     }
 
     private static TextEdit.Outcome edit(TextEdit edit, Optional<String> content) throws BlockedException {
@@ -142,6 +142,7 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
                                 .formatted(path.text(), QuantityText.size(PathQuery.EDIT_LIMIT)),
                         "edit it with `command`, or replace the whole file with `copy`",
                         Change.Lifted.BY_ACTS);
+            case PathEntry.Link _ -> throw new BlockedException(path.text() + " is " + entry.noun(), "set `path` to the link's target");
             default -> throw new BlockedException(path.text() + " is " + entry.noun(), "correct `path`");
         };
     }

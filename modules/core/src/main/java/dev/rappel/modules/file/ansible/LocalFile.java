@@ -27,8 +27,12 @@ record LocalFile(FileContent content, int mode) {
 
     static Failure unreadable(String source, IOException cause) {
         return Failure.of(Failure.Kind.FAILED, "cannot read " + source)
-                .why(cause instanceof AccessDeniedException ? "permission denied" : String.valueOf(cause.getMessage()))
+                .why(reason(cause))
                 .help("correct `src`, or create it in an earlier task");
+    }
+
+    static String reason(IOException cause) {
+        return cause instanceof AccessDeniedException ? "permission denied" : String.valueOf(cause.getMessage());
     }
 
     PathQuery.Wanted wanted() {

@@ -33,6 +33,18 @@ interface TextEdit {
         return "backup_file";
     }
 
+    /** Whether the path may be a symbolic link to the file. */
+    default boolean follow() {
+        return true;
+    }
+
+    /** Returns the result's {@code msg}, given the summary of the edit if the content changes. */
+    default String message(Optional<String> edit, boolean permissionsChange) {
+        return permissionsChange
+                ? edit.map(summary -> summary + " and ").orElse("") + "ownership, perms or SE linux context changed"
+                : edit.orElse("");
+    }
+
     /** Edits the content, which is empty for a missing file. Has no side effects. */
     Outcome edit(Optional<String> content) throws BlockedException;
 }

@@ -1,5 +1,7 @@
 package dev.rappel.modules.file.find;
 
+import dev.rappel.modules.file.path.ExpandedPath;
+
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -10,7 +12,7 @@ import java.util.Optional;
 
 /** Arguments of {@code find}, with Ansible's names and semantics. */
 public record FindArguments(
-        @Doc("The absolute paths of the directories to search: a list, or one comma-separated string.")
+        @Doc("The directories to search: a list, or one comma-separated string.")
         @ExampleValue("/var/log/app")
         Value paths,
 
@@ -49,11 +51,14 @@ public record FindArguments(
         @Doc("Whether to report entries whose names start with a dot.") @DefaultValue("false")
         boolean hidden,
 
+        @Doc("Whether to report the SHA-1 of each regular file as `checksum`.") @DefaultValue("false")
+        boolean getChecksum,
+
         @Doc("The time limit for searching one of the paths.") @DefaultValue("5m")
         Duration deadline) {
 
     public FindArguments {
-        FindFilter.texts("paths", paths).forEach(path -> HostPath.of("paths", path));
+        FindFilter.texts("paths", paths).forEach(path -> ExpandedPath.check("paths", path));
         patterns.ifPresent(value -> FindFilter.compile("patterns", value, useRegex));
         excludes.ifPresent(value -> FindFilter.compile("excludes", value, useRegex));
         age.ifPresent(FindFilter::seconds);

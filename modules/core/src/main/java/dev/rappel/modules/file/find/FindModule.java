@@ -1,5 +1,13 @@
 package dev.rappel.modules.file.find;
 
+import java.util.List;
+import dev.rappel.modules.file.path.ExpandedPath;
+import dev.rappel.engine.module.HostAccess;
+import java.util.LinkedHashMap;
+import java.time.Duration;
+import dev.rappel.modules.file.path.HostQueries;
+import dev.rappel.engine.text.Failure;
+
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -15,7 +23,7 @@ import dev.rappel.modules.ScriptFactory;
 public final class FindModule implements QueryModule<FindArguments> {
     public static final ModuleSpec<FindArguments> SPEC = ModuleSpec.of("find", FindArguments.class, """
         Lists the files in directories by name, type, age and size. It needs GNU find on the host. \
-        Ansible's `contains`, `follow`, `get_checksum`, `limit` and `mode` are not supported.\
+        Ansible's `contains`, `follow`, `limit` and `mode` are not supported.\
         """, """
         - find: {paths: /var/log/app, patterns: "*.log", age: 2w}
           register: old_logs
@@ -34,6 +42,7 @@ public final class FindModule implements QueryModule<FindArguments> {
                     new DeclaredOutput("msg", ValueType.Simple.TEXT, "Ansible's summary of the search."));
 
     private static final String SCRIPT = ScriptFactory.text(FindModule.class, "find.sh");
+    private static final String CHECKSUMS = ScriptFactory.text(FindModule.class, "checksums.sh");
 
     @Override
     public ModuleSpec<FindArguments> spec() {
@@ -46,19 +55,38 @@ public final class FindModule implements QueryModule<FindArguments> {
         // Ansible counts the entries one level below `depth` as examined.
         long levels = args.depth() == 0 ? Integer.MAX_VALUE : Math.min(Integer.MAX_VALUE, args.depth() + 1L);
         Value maxDepth = new Value.Int(args.recurse() ? levels : 1);
-        return new ObservationMethod.Direct<>(host -> {
-            FindSearch search = new FindSearch(args);
-            for (String path : FindFilter.texts("paths", args.paths())) {
-                ScriptResult reply = host.run(Script.of(SCRIPT, args.deadline(), call.text("paths", path), maxDepth)
-                        .withImpact(Script.Impact.NONE));
-                search.add(
-                        path,
-                        QueryModule.output(
-                                reply,
-                                "cannot search " + path,
-                                "check that the host has GNU find, or add `become: true`"));
-            }
-            return search.result();
+        return ExpandedPath.observe(FindFilter.texts("paths", args.paths()), new LinkedHashMap<>(), paths -> {
+            paths.forEach(ExpandedPath::location);
+            return new ObservationMethod.Direct<>(host -> {
+                FindSearch search = new FindSearch(args);
+                for (ExpandedPath path : paths) {
+                    Value root = call.text("paths", path.location().text());
+                    search.add(path.text(), run(host, Script.of(SCRIPT, args.deadline(), root, maxDepth), path.text()));
+                    if (args.getChecksum()) {
+                        addChecksums(host, search, path, args.deadline());
+                    }
+                }
+                return search.result();
+            });
         });
+    }
+
+    private static void addChecksums(HostAccess host, FindSearch search, ExpandedPath root, Duration deadline)
+            throws Failure, InterruptedException {
+        List<FindSearch.Match> files = search.filesWithoutChecksum();
+        List<String> paths = files.stream()
+                .map(file -> root.location().in(file.entry().path()).text())
+                .toList();
+        List<String> checksums = run(host, HostQueries.script(CHECKSUMS, deadline, paths), root.text()).lines().toList();
+        for (int i = 0; i < files.size(); i++) {
+            search.setChecksum(files.get(i), checksums.get(i));
+        }
+    }
+
+    private static String run(HostAccess host, Script script, String path) throws Failure, InterruptedException {
+        return QueryModule.output(
+                host.run(script.withImpact(Script.Impact.NONE)),
+                "cannot search " + path,
+                "check that the host has GNU find, or add `become: true`");
     }
 }

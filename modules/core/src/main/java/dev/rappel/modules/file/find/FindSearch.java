@@ -1,5 +1,8 @@
 package dev.rappel.modules.file.find;
 
+import java.util.Optional;
+import java.util.HashMap;
+
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
@@ -15,12 +18,23 @@ import java.util.stream.Collectors;
 final class FindSearch {
     private final FindArguments args;
     private final FindFilter filter;
-    private final List<Value> files = new ArrayList<>();
+    private final List<Match> matches = new ArrayList<>();
+    private final Map<Match, String> checksums = new HashMap<>();
     private final ResultBuilder skipped = new ResultBuilder();
     private long examined;
     private boolean complete = true;
 
-    private record Listing(HostPath root, double now, Map<String, List<FoundEntry>> children) {}
+    /** @param path as reported */
+    record Match(String path, FoundEntry entry) {}
+
+    private record Listing(String root, double now, Map<String, List<FoundEntry>> children) {
+        /** Returns an entry's path, which is relative if the searched path is. */
+        String path(FoundEntry entry) {
+            String joined = root + "/" + entry.path();
+            String normal = new HostPath("/").leadsTo(joined).text();
+            return root.startsWith("/") ? normal : root.contains("..") ? joined : normal.substring(1);
+        }
+    }
 
     FindSearch(FindArguments args) {
         this.args = args;
@@ -41,13 +55,13 @@ final class FindSearch {
         }
         Map<String, List<FoundEntry>> children =
                 entries.stream().skip(1).collect(Collectors.groupingBy(FoundEntry::parent));
-        walk(new Listing(HostPath.of("paths", path), Double.parseDouble(fields[0]), children), entries.getFirst(), 1);
+        walk(new Listing(path, Double.parseDouble(fields[0]), children), entries.getFirst(), 1);
     }
 
     /** Visits entries in Ansible's order: the files of a directory, its subdirectories, and then their contents. */
     private void walk(Listing listing, FoundEntry directory, int depth) throws Failure {
         if (directory.isDenied()) {
-            String path = (depth == 1 ? listing.root() : listing.root().in(directory.path())).text();
+            String path = depth == 1 ? listing.root() : listing.path(directory);
             skipped.put(path, "[Errno 13] Permission denied: '" + path + "'");
             return;
         }
@@ -63,10 +77,10 @@ final class FindSearch {
                     throw Failure.of(
                                     Failure.Kind.FAILED,
                                     "a file name is not UTF-8: "
-                                            + listing.root().in(entry.path()).text())
+                                            + listing.path(entry))
                             .help("rename the file, or skip it with `excludes`");
                 }
-                files.add(entry.describe(listing.root()));
+                matches.add(new Match(listing.path(entry), entry));
             }
         }
         for (FoundEntry entry : entries) {
@@ -76,7 +90,20 @@ final class FindSearch {
         }
     }
 
+    List<Match> filesWithoutChecksum() {
+        return matches.stream()
+                .filter(match -> match.entry().is("f") && !checksums.containsKey(match))
+                .toList();
+    }
+
+    void setChecksum(Match match, String checksum) {
+        checksums.put(match, checksum);
+    }
+
     Value.MapValue result() {
+        List<Value> files = matches.stream()
+                .<Value>map(match -> match.entry().describe(match.path(), Optional.ofNullable(checksums.get(match))))
+                .toList();
         return new ResultBuilder()
                 .put("files", new Value.ListValue(files))
                 .put("matched", files.size())

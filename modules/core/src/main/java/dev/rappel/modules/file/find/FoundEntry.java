@@ -1,5 +1,7 @@
 package dev.rappel.modules.file.find;
 
+import java.util.Optional;
+
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.HostPath;
@@ -73,10 +75,10 @@ record FoundEntry(List<String> attributes, String user, String group, String pat
                 number, digits.setScale(Math.max(1, digits.scale())).toPlainString());
     }
 
-    Value.MapValue describe(HostPath root) {
+    Value.MapValue describe(String reportedPath, Optional<String> checksum) {
         int mode = Integer.parseInt(get(Column.MODE), 8);
         ResultBuilder result = new ResultBuilder()
-                .put("path", root.in(path).text())
+                .put("path", reportedPath)
                 .put("isreg", is("f"))
                 .put("isdir", is("d"))
                 .put("islnk", is("l"))
@@ -93,6 +95,7 @@ record FoundEntry(List<String> attributes, String user, String group, String pat
             result.put(timestamp.name().toLowerCase(Locale.ROOT), decimal(time(timestamp)));
         }
         ModeFields.put(result, mode);
+        checksum.ifPresent(sha1 -> result.put("checksum", sha1));
         return result.fields();
     }
 }

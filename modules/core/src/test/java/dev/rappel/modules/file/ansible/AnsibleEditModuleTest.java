@@ -58,6 +58,16 @@ class AnsibleEditModuleTest extends FileModulesFixture {
     }
 
     @Test
+    void edits_an_ini_file() throws Exception {
+        var ini = new AnsibleEditModule<>(AnsibleEditModule.INI_FILE);
+        sh("printf '[a]\\n;k=0\\nk=1\\n\\n[b]\\nk=1\\n' >f");
+        assertThat(text(apply(ini, "path: @/f, section: a, option: k, value: x"), "msg")).isEqualTo("option changed");
+        apply(ini, "path: @/f, section: a, option: n, values: [p, q], no_extra_spaces: true");
+        apply(ini, "path: @/f, section: b, state: absent");
+        assertThat(Files.readString(directory.resolve("f"))).isEqualTo("[a]\nk = x\nn=p\nn=q\n\n");
+    }
+
+    @Test
     void plans_an_edit_of_a_file_that_an_earlier_task_writes() throws Exception {
         List<Act> earlier = acts(new AnsibleCopyModule(), "dest: @/f, content: \"a\\n\"", List.of());
         assertThat(acts(line, "path: @/f, line: b", earlier).getFirst().difference())

@@ -1,0 +1,84 @@
+package dev.rappel.modules.file.ansible;
+
+import dev.rappel.engine.module.Sha256;
+import java.nio.file.StandardCopyOption;
+import dev.rappel.modules.file.path.HostPath;
+import java.util.List;
+import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.nio.file.attribute.PosixFilePermissions;
+import dev.rappel.engine.module.HostAccess;
+import java.time.Duration;
+import java.nio.ByteBuffer;
+import dev.rappel.modules.file.path.HostQueries;
+import dev.rappel.engine.module.Effect;
+import java.util.Objects;
+import dev.rappel.modules.ScriptFactory;
+import java.nio.file.Path;
+import dev.rappel.modules.QueryModule;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+
+/** The transfer of a host's file to this machine, which replaces the local file atomically. */
+record FetchTransfer(HostPath source, String sha256, Path local) implements Effect {
+    private static final String READ = ScriptFactory.text(FetchTransfer.class, "read-chunk.sh");
+    private static final int CHUNK_BYTES = 4 << 20;
+
+    void run(HostAccess host, FetchArguments args) throws Failure, InterruptedException, IOException {
+        boolean exists = Files.exists(local);
+        Path target = exists ? local.toRealPath() : local;
+        Path directory = Files.createDirectories(Objects.requireNonNull(target.getParent()));
+        // The umask applies to these permissions.
+        Path part = Files.createTempFile(
+                directory,
+                ".rappel-",
+                ".part",
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(exists ? "rw-------" : "rw-rw-rw-")));
+        try {
+            // A single chunk is read at once, so it is consistent even if the file has changed since it was observed.
+            if (download(host, part, args.deadline()) > 1 && args.validateChecksum() && !Sha256.of(part).equals(sha256)) {
+                throw Failure.of(Failure.Kind.FAILED, "checksum mismatch")
+                        .why(source.text() + " changed during the transfer")
+                        .help("fetch a copy of it, or set `validate_checksum: false`");
+            }
+            if (exists) {
+                copyPermissions(target, part);
+            }
+            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    private static void copyPermissions(Path from, Path to) throws IOException {
+        for (String attribute : List.of("unix:uid", "unix:gid", "unix:permissions")) {
+            Object value = Files.getAttribute(from, attribute);
+            if (!value.equals(Files.getAttribute(to, attribute))) {
+                Files.setAttribute(to, attribute, value);
+            }
+        }
+    }
+
+    /** Returns the number of chunks. */
+    private int download(HostAccess host, Path part, Duration deadline) throws Failure, InterruptedException, IOException {
+        int chunks = 0;
+        try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
+            ByteBuffer chunk;
+            do {
+                Script script = HostQueries.script(
+                        READ, deadline, List.of(source.text(), Integer.toString(CHUNK_BYTES), Integer.toString(chunks++)));
+                String output = QueryModule.output(
+                        host.run(script.withImpact(Script.Impact.NONE)), "cannot read " + source.text(), "check `src`");
+                chunk = ByteBuffer.wrap(Base64.getMimeDecoder().decode(output));
+                while (chunk.hasRemaining()) {
+                    var _ = channel.write(chunk);
+                }
+            } while (chunk.limit() == CHUNK_BYTES);
+            channel.force(true);
+        }
+        return chunks;
+    }
+}

@@ -1,0 +1,139 @@
+package dev.rappel.modules.file.ansible;
+
+import java.util.Map;
+import dev.rappel.modules.file.path.HostPath;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.List;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.file.path.ExpandedPath;
+import java.util.Set;
+import java.security.SecureRandom;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleSpec;
+import java.util.SequencedMap;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.modules.file.path.PathChangeSteps;
+import dev.rappel.modules.file.path.FileEffect;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.DeclaredOutput;
+
+/** Creates a temporary file or directory. Its name is chosen before the act, so that the rollback can name it. */
+public final class TempfileModule implements Module<TempfileArguments, TempfileModule.State> {
+    public static final ModuleSpec<TempfileArguments> SPEC = ModuleSpec.of("tempfile", TempfileArguments.class, """
+        Creates a private file or directory with a random name, on every run. Remove it with \
+        `file` when it is no longer needed.\
+        """, """
+        - tempfile: {state: directory, prefix: build.}
+          register: build
+        """)
+            .results(new DeclaredOutput("path", ValueType.Simple.TEXT, "The new file or directory."));
+
+    private static final String FIND = ScriptFactory.text(TempfileModule.class, "temporary-directory.sh");
+    private static final String CREATE = ScriptFactory.text(TempfileModule.class, "create-temporary.sh");
+
+    /** The number of random characters in a name. */
+    private static final int RANDOM_LENGTH = 8;
+
+    /**
+     * @param path the entry that the task has created or will create; empty if its directory is not writable
+     * @param created whether the task has created it and it still exists
+     */
+    record State(Optional<HostPath> path, boolean created) {}
+
+    private record Created(HostPath path) implements Effect {}
+
+    @Override
+    public ModuleSpec<TempfileArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<TempfileArguments> call) {
+        TempfileArguments args = call.args();
+        SequencedMap<String, Value> environment = call.texts("environment", args.environment());
+        Optional<HostPath> earlier = call.done()
+                .flatMap(done -> done.fields().get("path") instanceof Value.Text(String path)
+                        ? Optional.of(new HostPath(path))
+                        : Optional.empty());
+        return ExpandedPath.observe(args.path().stream().toList(), environment, paths -> {
+            Script script = ScriptFactory.reading(
+                    FIND,
+                    paths.isEmpty() ? "" : paths.getFirst().location().text(),
+                    earlier.map(HostPath::text).orElse(""));
+            return new ObservationMethod.Scripted<>(
+                    new Script(FIND, script.parameters(), environment, script.deadline(), script.impact()), reply -> {
+                        Map<String, String> output = ScriptFactory.parseOutput(reply, "cannot find a temporary directory");
+                        Optional<HostPath> fresh = Optional.ofNullable(output.get("directory"))
+                                .map(directory -> new HostPath("/").leadsTo(directory).in(name(args, random())));
+                        return new State(earlier.or(() -> fresh), output.containsKey("exists"));
+                    });
+        });
+    }
+
+    private static String random() {
+        byte[] bytes = new byte[RANDOM_LENGTH / 2];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private static String name(TempfileArguments args, String middle) {
+        return args.prefix() + middle + args.suffix();
+    }
+
+    private static boolean isDirectory(ModuleCall<TempfileArguments> call) {
+        return call.args().state() == TempfileArguments.State.DIRECTORY;
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<TempfileArguments> call) {
+        if (state.created()) {
+            return new Change.None<>();
+        }
+        if (state.path().isEmpty()) {
+            return new Change.Blocked<>(
+                    call.args().path().orElse("/tmp") + " is not a writable directory",
+                    "correct `path`, or create the directory first",
+                    Change.Lifted.BY_ACTS);
+        }
+        HostPath path = state.path().get();
+        String kind = isDirectory(call) ? "directory" : "file";
+        Act act = Act.quiet(
+                        Act.Kind.CREATE,
+                        path.parent().in(name(call.args(), "X".repeat(RANDOM_LENGTH))).text(),
+                        "temporary " + kind,
+                        ScriptFactory.step(CREATE, path.text(), isDirectory(call) ? "1" : "0"))
+                .withEffects(List.of(new Created(path), new FileEffect.Modified(path)))
+                .withDetails(Map.of("state", kind));
+        return new Change.Some<>(List.of(act), new State(state.path(), true), Set.of("path"));
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<TempfileArguments> call, Act act)
+            throws Failure, InterruptedException {
+        var _ = Module.super.act(host, call, act);
+        return result(new State(act.effects(Created.class).findFirst().map(Created::path), true), call);
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<TempfileArguments> call, Change.Some<State> change) {
+        String path = before.path().orElseThrow().text();
+        return new Undo.Steps(List.of(PathChangeSteps.run(
+                isDirectory(call) ? PathChangeSteps.REMOVE_DIRECTORIES : PathChangeSteps.REMOVE_STAGED, path)));
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<TempfileArguments> call) {
+        return new ResultBuilder().put("path", state.path().orElseThrow().text()).fields();
+    }
+}

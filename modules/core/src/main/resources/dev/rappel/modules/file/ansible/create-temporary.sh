@@ -1,0 +1,4 @@
+# shellcheck shell=sh
+# Creates the private file $1, or a directory if $2 is 1. Fails if the path exists.
+umask 077
+if [ "$2" = 1 ]; then mkdir -- "$1"; else set -C && : >"$1"; fi
