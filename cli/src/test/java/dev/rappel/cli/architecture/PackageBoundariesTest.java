@@ -29,7 +29,7 @@ final class PackageBoundariesTest {
     static final ArchRule file = boundary(
             "modules.file",
             "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleStatModule AnsibleTemplateModule"
- + " FetchModule TempfileModule"
+                    + " FetchModule TempfileModule"
                     + " BlockinfileModule CopyModule FileModule FileSpecs FindModule GetUrlModule LineinfileModule PlannedLink"
                     + " ReplaceModule SlurpModule StatModule TemplateModule UnarchiveModule");
 

@@ -1,8 +1,5 @@
 package dev.rappel.modules;
 
-import dev.rappel.modules.file.ansible.TempfileModule;
-import dev.rappel.modules.file.ansible.FetchModule;
-
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.AnsibleModuleSource;
 import dev.rappel.modules.file.SlurpModule;
@@ -11,6 +8,8 @@ import dev.rappel.modules.file.ansible.AnsibleEditModule;
 import dev.rappel.modules.file.ansible.AnsibleFileModule;
 import dev.rappel.modules.file.ansible.AnsibleStatModule;
 import dev.rappel.modules.file.ansible.AnsibleTemplateModule;
+import dev.rappel.modules.file.ansible.FetchModule;
+import dev.rappel.modules.file.ansible.TempfileModule;
 import dev.rappel.modules.file.find.FindModule;
 import java.util.List;
 import java.util.Map;

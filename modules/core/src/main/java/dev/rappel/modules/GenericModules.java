@@ -1,8 +1,5 @@
 package dev.rappel.modules;
 
-import dev.rappel.modules.file.ansible.TempfileModule;
-import dev.rappel.modules.file.ansible.FetchModule;
-
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.modules.account.GroupModule;
@@ -22,6 +19,8 @@ import dev.rappel.modules.file.FileSpecs;
 import dev.rappel.modules.file.SlurpModule;
 import dev.rappel.modules.file.StatModule;
 import dev.rappel.modules.file.TemplateModule;
+import dev.rappel.modules.file.ansible.FetchModule;
+import dev.rappel.modules.file.ansible.TempfileModule;
 import dev.rappel.modules.file.archive.UnarchiveModule;
 import dev.rappel.modules.file.download.GetUrlModule;
 import dev.rappel.modules.file.edit.BlockinfileModule;

@@ -1,10 +1,8 @@
 package dev.rappel.modules.file;
 
-import dev.rappel.modules.file.path.ExpandedPath;
-
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
-import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.ExpandedPath;
 
 /** Arguments of {@code slurp}. */
 public record SlurpArguments(

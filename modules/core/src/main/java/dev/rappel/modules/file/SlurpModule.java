@@ -1,9 +1,5 @@
 package dev.rappel.modules.file;
 
-import java.util.List;
-import dev.rappel.modules.file.path.ExpandedPath;
-import java.util.LinkedHashMap;
-
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -15,7 +11,10 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.ExpandedPath;
 import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
 
 /** Reads a file from a host. */
 public final class SlurpModule implements QueryModule<SlurpArguments> {

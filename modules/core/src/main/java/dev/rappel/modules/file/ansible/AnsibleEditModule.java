@@ -39,7 +39,10 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
             """);
 
     public static final ModuleSpec<IniFileArguments> INI_FILE = ModuleSpec.of(
-            "community.general.ini_file", IniFileArguments.class, "Sets or removes an option or a section in an INI file.", """
+            "community.general.ini_file",
+            IniFileArguments.class,
+            "Sets or removes an option or a section in an INI file.",
+            """
             - ini_file: {path: /etc/app.ini, section: server, option: port, value: "80"}
             """);
 
@@ -63,7 +66,8 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
     }
 
     private PathQuery query(A args, HostPath path) {
-        return attributes(args).query(path, args.follow(), Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)));
+        return attributes(args)
+                .query(path, args.follow(), Optional.of(PathQuery.Wanted.anything(PathQuery.EDIT_LIMIT)));
     }
 
     @Override
@@ -142,7 +146,8 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
                                 .formatted(path.text(), QuantityText.size(PathQuery.EDIT_LIMIT)),
                         "edit it with `command`, or replace the whole file with `copy`",
                         Change.Lifted.BY_ACTS);
-            case PathEntry.Link _ -> throw new BlockedException(path.text() + " is " + entry.noun(), "set `path` to the link's target");
+            case PathEntry.Link _ ->
+                throw new BlockedException(path.text() + " is " + entry.noun(), "set `path` to the link's target");
             default -> throw new BlockedException(path.text() + " is " + entry.noun(), "correct `path`");
         };
     }

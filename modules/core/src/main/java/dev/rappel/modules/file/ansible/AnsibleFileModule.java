@@ -131,7 +131,8 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
             args.times().plan(plan, subject.get(), kind == AnsibleFileArguments.State.TOUCH, current);
         }
         describe(plan, target, kind, entry);
-        if (args.recurse() && !(entry instanceof PathEntry.Absent)) {
+        // A running service may add entries at any time, so a finished change is not verified.
+        if (args.recurse() && call.done().isEmpty() && !(entry instanceof PathEntry.Absent)) {
             target.tree().plan(plan, target.subject(), args.attributes().permissions());
         }
     }

@@ -1,32 +1,41 @@
 package dev.rappel.modules.file.ansible;
 
-import dev.rappel.modules.file.path.ExpandedPath;
-import java.time.Duration;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.modules.file.path.ExpandedPath;
 import java.nio.file.Path;
-import dev.rappel.engine.text.Failure;
+import java.time.Duration;
 import java.util.Optional;
-import dev.rappel.engine.value.DefaultValue;
 
 /** Arguments of {@code fetch}, with Ansible's names and semantics. */
 public record FetchArguments(
-        @Doc("The file on the host.") @ExampleValue("/etc/app/ca.crt") String src,
+        @Doc("The file on the host.") @ExampleValue("/etc/app/ca.crt")
+        String src,
+
         @Doc("The local directory, in which the file is stored as `HOST/SRC`. With `flat`, the local file, or a"
                 + " directory that ends with `/`.")
         @ExampleValue("/var/tmp/fetched")
         String dest,
-        @Doc("Whether to leave the host's name and the source's directory out of the local path.") @DefaultValue("false")
+
+        @Doc("Whether to leave the host's name and the source's directory out of the local path.")
+        @DefaultValue("false")
         boolean flat,
+
         @Doc("Whether the task fails if the source is missing, unreadable or a directory.") @DefaultValue("true")
         boolean failOnMissing,
+
         @Doc("Whether the task fails if a large file changes while it is transferred.") @DefaultValue("true")
         boolean validateChecksum,
+
         @Doc("The directory that a relative `dest` refers to. Set automatically in Ansible playbooks.")
         @ExampleValue("/srv/playbooks")
         Optional<String> playbookDir,
+
         @Doc("The host's name in the local path. Default: its name in the inventory.") @ExampleValue("db1")
         Optional<String> inventoryHostname,
+
         @Doc("The time limit for hashing the file, and for transferring each 4 MiB.") @DefaultValue("10m")
         Duration deadline) {
     public FetchArguments {
@@ -43,17 +52,18 @@ public record FetchArguments(
     Path localFile(ExpandedPath source, String host) throws Failure {
         Path base = Path.of(dest.startsWith("~") ? System.getProperty("user.home") + dest.substring(1) : dest);
         if (!base.isAbsolute()) {
-            String directory = playbookDir.orElseThrow(() ->
-                    Failure.of(Failure.Kind.REFUSED, "`dest` is a relative path").help("use an absolute path"));
+            String directory =
+                    playbookDir.orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "`dest` is a relative path")
+                            .help("use an absolute path"));
             base = Path.of(directory).resolve(base);
         }
         base = base.normalize();
-        String relative = flat
-                ? dest.endsWith("/") ? source.name() : ""
-                : inventoryHostname.orElse(host) + "/" + source.text();
+        String relative =
+                flat ? dest.endsWith("/") ? source.name() : "" : inventoryHostname.orElse(host) + "/" + source.text();
         Path file = Path.of(base.toString(), relative).normalize();
         if (!file.startsWith(base)) {
-            throw Failure.of(Failure.Kind.REFUSED, file + " is outside of `dest`").help("remove `..` from `src`");
+            throw Failure.of(Failure.Kind.REFUSED, file + " is outside of `dest`")
+                    .help("remove `..` from `src`");
         }
         return file;
     }

@@ -1,34 +1,34 @@
 package dev.rappel.modules.file.ansible;
 
-import java.util.Map;
-import dev.rappel.modules.file.path.PathPrediction;
-import java.util.Optional;
-import java.util.List;
-import dev.rappel.engine.value.ValueType;
-import dev.rappel.engine.value.Value;
-import dev.rappel.modules.file.path.ExpandedPath;
-import java.util.Set;
-import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.HostAccess;
-import dev.rappel.modules.file.path.FileOwnership;
-import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.ModuleCall;
-import java.util.LinkedHashMap;
-import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.file.path.HostQueries;
-import dev.rappel.modules.file.path.PathState;
-import dev.rappel.modules.file.path.PathQuery;
-import dev.rappel.engine.module.Undo;
-import java.nio.file.Path;
-import dev.rappel.engine.module.Module;
-import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.file.path.PathEntry;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.file.path.ExpandedPath;
+import dev.rappel.modules.file.path.FileOwnership;
+import dev.rappel.modules.file.path.HostQueries;
+import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathPrediction;
+import dev.rappel.modules.file.path.PathQuery;
+import dev.rappel.modules.file.path.PathState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Copies a file from a host to this machine. */
 public final class FetchModule implements Module<FetchArguments, FetchModule.State> {
@@ -101,8 +101,10 @@ public final class FetchModule implements Module<FetchArguments, FetchModule.Sta
 
     @Override
     public State predict(State observed, ModuleCall<FetchArguments> call, List<Act> earlier) {
-        PathState remote = PathPrediction.of(observed.remote(), observed.source().location(), true, earlier);
-        boolean predictable = remote.place().isPresent() && earlier.stream().noneMatch(PathPrediction::mayChangeAnyPath);
+        PathState remote =
+                PathPrediction.of(observed.remote(), observed.source().location(), true, earlier);
+        boolean predictable =
+                remote.place().isPresent() && earlier.stream().noneMatch(PathPrediction::mayChangeAnyPath);
         return new State(observed.source(), remote, observed.local(), observed.copy(), predictable);
     }
 
@@ -130,7 +132,8 @@ public final class FetchModule implements Module<FetchArguments, FetchModule.Sta
                         state.copy().isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE,
                         "local file " + state.local(),
                         "from " + state.source().text())
-                .withEffects(List.of(new FetchTransfer(state.source().location(), state.sha256().get(), state.local())))
+                .withEffects(List.of(new FetchTransfer(
+                        state.source().location(), state.sha256().get(), state.local())))
                 .withDetails(Map.of("source", state.source().text()));
         return new Change.Some<>(List.of(act), state, Set.of("checksum"));
     }
@@ -164,11 +167,14 @@ public final class FetchModule implements Module<FetchArguments, FetchModule.Sta
     public Value.MapValue result(State state, ModuleCall<FetchArguments> call) {
         ResultBuilder result = new ResultBuilder().put("file", state.source().text());
         if (state.sha256().isEmpty() && call.done().isEmpty()) {
-            return result.put("msg", problem(state) + ", not transferring, ignored").fields();
+            return result.put("msg", problem(state) + ", not transferring, ignored")
+                    .fields();
         }
-        state.copy().map(Copy::checksums).ifPresent(checksums -> result.put("checksum", checksums.sha1())
-                .put("remote_checksum", checksums.sha1())
-                .put("md5sum", checksums.md5()));
+        state.copy()
+                .map(Copy::checksums)
+                .ifPresent(checksums -> result.put("checksum", checksums.sha1())
+                        .put("remote_checksum", checksums.sha1())
+                        .put("md5sum", checksums.md5()));
         return result.put("dest", state.local().toString()).fields();
     }
 }

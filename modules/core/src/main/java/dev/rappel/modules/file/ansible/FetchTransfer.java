@@ -1,26 +1,26 @@
 package dev.rappel.modules.file.ansible;
 
-import dev.rappel.engine.module.Sha256;
-import java.nio.file.StandardCopyOption;
-import dev.rappel.modules.file.path.HostPath;
-import java.util.List;
-import java.nio.file.StandardOpenOption;
-import java.util.Base64;
-import java.nio.file.attribute.PosixFilePermissions;
-import dev.rappel.engine.module.HostAccess;
-import java.time.Duration;
-import java.nio.ByteBuffer;
-import dev.rappel.modules.file.path.HostQueries;
 import dev.rappel.engine.module.Effect;
-import java.util.Objects;
-import dev.rappel.modules.ScriptFactory;
-import java.nio.file.Path;
-import dev.rappel.modules.QueryModule;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
-import java.nio.file.Files;
+import dev.rappel.modules.QueryModule;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.HostQueries;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
 
 /** The transfer of a host's file to this machine, which replaces the local file atomically. */
 record FetchTransfer(HostPath source, String sha256, Path local) implements Effect {
@@ -36,10 +36,13 @@ record FetchTransfer(HostPath source, String sha256, Path local) implements Effe
                 directory,
                 ".rappel-",
                 ".part",
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(exists ? "rw-------" : "rw-rw-rw-")));
+                PosixFilePermissions.asFileAttribute(
+                        PosixFilePermissions.fromString(exists ? "rw-------" : "rw-rw-rw-")));
         try {
             // A single chunk is read at once, so it is consistent even if the file has changed since it was observed.
-            if (download(host, part, args.deadline()) > 1 && args.validateChecksum() && !Sha256.of(part).equals(sha256)) {
+            if (download(host, part, args.deadline()) > 1
+                    && args.validateChecksum()
+                    && !Sha256.of(part).equals(sha256)) {
                 throw Failure.of(Failure.Kind.FAILED, "checksum mismatch")
                         .why(source.text() + " changed during the transfer")
                         .help("fetch a copy of it, or set `validate_checksum: false`");
@@ -63,13 +66,16 @@ record FetchTransfer(HostPath source, String sha256, Path local) implements Effe
     }
 
     /** Returns the number of chunks. */
-    private int download(HostAccess host, Path part, Duration deadline) throws Failure, InterruptedException, IOException {
+    private int download(HostAccess host, Path part, Duration deadline)
+            throws Failure, InterruptedException, IOException {
         int chunks = 0;
         try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
             ByteBuffer chunk;
             do {
                 Script script = HostQueries.script(
-                        READ, deadline, List.of(source.text(), Integer.toString(CHUNK_BYTES), Integer.toString(chunks++)));
+                        READ,
+                        deadline,
+                        List.of(source.text(), Integer.toString(CHUNK_BYTES), Integer.toString(chunks++)));
                 String output = QueryModule.output(
                         host.run(script.withImpact(Script.Impact.NONE)), "cannot read " + source.text(), "check `src`");
                 chunk = ByteBuffer.wrap(Base64.getMimeDecoder().decode(output));

@@ -38,7 +38,8 @@ record FileTarget(CopyDestination args, ExpandedPath dest, Optional<String> name
             PathEntry entry = plan.state(self()).at();
             if (!(entry instanceof PathEntry.Directory)
                     && !(entry instanceof PathEntry.Link && plan.state(inside()).hasParentDirectory())) {
-                return new Choice(dest.text(), self());
+                boolean followed = args.follow() && !plan.place(self()).equals(self().path());
+                return new Choice(followed ? plan.place(self()).text() : dest.text(), self());
             }
         }
         if (name.isEmpty()) {

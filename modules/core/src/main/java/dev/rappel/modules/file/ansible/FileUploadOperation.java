@@ -30,13 +30,11 @@ record FileUploadOperation(LocalFile file, Checksums checksums, FileTarget targe
             plan.result().put("dest", target.dest().text());
             return;
         }
-        plan.result().put("dest", choice.text()).put("checksum", protect(checksums.sha1()));
+        plan.result().put("dest", choice.text()).put("path", choice.text()).put("checksum", protect(checksums.sha1()));
         plan.describe(choice.query());
         if (differs) {
             target.verify(checksums.sha1());
             plan.report().put("md5sum", protect(checksums.md5()));
-        } else {
-            plan.result().put("path", choice.text());
         }
     }
 

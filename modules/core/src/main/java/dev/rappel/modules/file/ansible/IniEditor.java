@@ -1,11 +1,11 @@
 package dev.rappel.modules.file.ansible;
 
-import java.util.regex.Matcher;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Makes the edit of one {@code ini_file} task on {@link ByteLines}. */
 final class IniEditor {
@@ -34,7 +34,8 @@ final class IniEditor {
     Optional<String> edit(List<String> lines) {
         int start = 0;
         if (!args.section().isEmpty()) {
-            Pattern header = Pattern.compile("\\[\\s*" + Pattern.quote(ByteLines.bytes(args.section().strip())) + "\\s*]");
+            Pattern header = Pattern.compile(
+                    "\\[\\s*" + Pattern.quote(ByteLines.bytes(args.section().strip())) + "\\s*]");
             while (start < lines.size() && !header.matcher(lines.get(start)).lookingAt()) {
                 start++;
             }
@@ -111,7 +112,9 @@ final class IniEditor {
     }
 
     private List<String> pendingLines() {
-        return pending.isEmpty() ? List.of(option + "\n") : pending.stream().map(this::line).toList();
+        return pending.isEmpty()
+                ? List.of(option + "\n")
+                : pending.stream().map(this::line).toList();
     }
 
     private void replace(List<String> section, int index, String line) {

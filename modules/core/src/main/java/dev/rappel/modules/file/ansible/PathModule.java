@@ -14,7 +14,6 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.ExpandedPath;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.function.Function;
 
 /**
@@ -43,11 +42,8 @@ abstract class PathModule<A extends Record, T> implements Module<A, PathModule.S
             ModuleCall<A> call,
             List<String> written,
             Function<List<ExpandedPath>, ObservationMethod<State<T>>> observation) {
-        return ExpandedPath.observe(written, environment(call), observation);
-    }
-
-    private SequencedMap<String, Value> environment(ModuleCall<A> call) {
-        return call.texts("environment", attributes(call.args()).environment());
+        return ExpandedPath.observe(
+                written, call.texts("environment", attributes(call.args()).environment()), observation);
     }
 
     private PathPlan plan(State<T> state, ModuleCall<A> call) throws BlockedException {
@@ -58,7 +54,7 @@ abstract class PathModule<A extends Record, T> implements Module<A, PathModule.S
                     "remove `seuser`, `serole`, `setype` and `selevel`, and run `chcon` in a separate task",
                     Change.Lifted.NEVER);
         }
-        PathPlan plan = new PathPlan(state.snapshot(), attributes, environment(call));
+        PathPlan plan = new PathPlan(state.snapshot(), attributes, call);
         plan(plan, state.target(), call);
         return plan;
     }

@@ -2,6 +2,7 @@ package dev.rappel.modules.file.ansible;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -45,17 +45,17 @@ final class PathPlan {
 
     private final PathSnapshot snapshot;
     private final FileAttributes attributes;
-    private final SequencedMap<String, Value> environment;
+    private final ModuleCall<?> call;
     private final List<Act> acts = new ArrayList<>();
     private final List<Undo> undos = new ArrayList<>();
     private final Set<String> unknownFields = new HashSet<>();
     private final ResultBuilder result = new ResultBuilder();
     private final ResultBuilder report = new ResultBuilder();
 
-    PathPlan(PathSnapshot snapshot, FileAttributes attributes, SequencedMap<String, Value> environment) {
+    PathPlan(PathSnapshot snapshot, FileAttributes attributes, ModuleCall<?> call) {
         this.snapshot = snapshot;
         this.attributes = attributes;
-        this.environment = environment;
+        this.call = call;
     }
 
     PathSnapshot snapshot() {
@@ -193,11 +193,12 @@ final class PathPlan {
 
     private Step validation(WriteOptions options, HostPath dest) {
         HostPath staged = dest.stagingPath();
-        Stream<String> parameters = Stream.concat(Stream.of(staged.text()), options.validation(staged).stream());
+        List<Value> parameters = new ArrayList<>(List.of(new Value.Text(staged.text())));
+        options.validation(staged).forEach(argument -> parameters.add(call.text("validate", argument)));
         return new Step.Run(new Script(
-                HostLocale.script(environment.keySet()) + VALIDATE,
-                List.of(ScriptFactory.values(parameters)),
-                environment,
+                HostLocale.script(attributes.environment().keySet()) + VALIDATE,
+                parameters,
+                call.texts("environment", attributes.environment()),
                 attributes.deadline()));
     }
 

@@ -1,36 +1,37 @@
 package dev.rappel.modules.file.ansible;
 
-import java.util.Map;
-import dev.rappel.modules.file.path.HostPath;
-import java.util.HexFormat;
-import java.util.Optional;
-import java.util.List;
-import dev.rappel.engine.value.ValueType;
-import dev.rappel.engine.value.Value;
-import dev.rappel.modules.file.path.ExpandedPath;
-import java.util.Set;
-import java.security.SecureRandom;
-import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ModuleSpec;
-import java.util.SequencedMap;
-import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.modules.ResultBuilder;
-import dev.rappel.engine.module.Effect;
-import dev.rappel.modules.file.path.PathChangeSteps;
-import dev.rappel.modules.file.path.FileEffect;
-import dev.rappel.modules.ScriptFactory;
-import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.module.Module;
-import dev.rappel.engine.module.Script;
-import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.ExpandedPath;
+import dev.rappel.modules.file.path.FileEffect;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathChangeSteps;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /** Creates a temporary file or directory. Its name is chosen before the act, so that the rollback can name it. */
 public final class TempfileModule implements Module<TempfileArguments, TempfileModule.State> {
-    public static final ModuleSpec<TempfileArguments> SPEC = ModuleSpec.of("tempfile", TempfileArguments.class, """
+    public static final ModuleSpec<TempfileArguments> SPEC = ModuleSpec.of(
+                    "tempfile", TempfileArguments.class, """
         Creates a private file or directory with a random name, on every run. Remove it with \
         `file` when it is no longer needed.\
         """, """
@@ -73,9 +74,11 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
                     earlier.map(HostPath::text).orElse(""));
             return new ObservationMethod.Scripted<>(
                     new Script(FIND, script.parameters(), environment, script.deadline(), script.impact()), reply -> {
-                        Map<String, String> output = ScriptFactory.parseOutput(reply, "cannot find a temporary directory");
+                        Map<String, String> output =
+                                ScriptFactory.parseOutput(reply, "cannot find a temporary directory");
                         Optional<HostPath> fresh = Optional.ofNullable(output.get("directory"))
-                                .map(directory -> new HostPath("/").leadsTo(directory).in(name(args, random())));
+                                .map(directory ->
+                                        new HostPath("/").leadsTo(directory).in(name(args, random())));
                         return new State(earlier.or(() -> fresh), output.containsKey("exists"));
                     });
         });
@@ -110,7 +113,9 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
         String kind = isDirectory(call) ? "directory" : "file";
         Act act = Act.quiet(
                         Act.Kind.CREATE,
-                        path.parent().in(name(call.args(), "X".repeat(RANDOM_LENGTH))).text(),
+                        path.parent()
+                                .in(name(call.args(), "X".repeat(RANDOM_LENGTH)))
+                                .text(),
                         "temporary " + kind,
                         ScriptFactory.step(CREATE, path.text(), isDirectory(call) ? "1" : "0"))
                 .withEffects(List.of(new Created(path), new FileEffect.Modified(path)))
@@ -134,6 +139,8 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
 
     @Override
     public Value.MapValue result(State state, ModuleCall<TempfileArguments> call) {
-        return new ResultBuilder().put("path", state.path().orElseThrow().text()).fields();
+        return new ResultBuilder()
+                .put("path", state.path().orElseThrow().text())
+                .fields();
     }
 }

@@ -1,19 +1,16 @@
 package dev.rappel.modules.file.find;
 
-import dev.rappel.modules.file.path.ExpandedPath;
-
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.ExpandedPath;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Arguments of {@code find}, with Ansible's names and semantics. */
 public record FindArguments(
-        @Doc("The directories to search: a list, or one comma-separated string.")
-        @ExampleValue("/var/log/app")
+        @Doc("The directories to search: a list, or one comma-separated string.") @ExampleValue("/var/log/app")
         Value paths,
 
         @Doc("Shell patterns, one of which the base name must match: a list, or one comma-separated string.")

@@ -1,23 +1,21 @@
 package dev.rappel.modules.file.find;
 
-import java.util.List;
-import dev.rappel.modules.file.path.ExpandedPath;
-import dev.rappel.engine.module.HostAccess;
-import java.util.LinkedHashMap;
-import java.time.Duration;
-import dev.rappel.modules.file.path.HostQueries;
-import dev.rappel.engine.text.Failure;
-
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.ExpandedPath;
+import dev.rappel.modules.file.path.HostQueries;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 
 /** Lists the entries of directories that meet given criteria. */
 public final class FindModule implements QueryModule<FindArguments> {
@@ -77,7 +75,9 @@ public final class FindModule implements QueryModule<FindArguments> {
         List<String> paths = files.stream()
                 .map(file -> root.location().in(file.entry().path()).text())
                 .toList();
-        List<String> checksums = run(host, HostQueries.script(CHECKSUMS, deadline, paths), root.text()).lines().toList();
+        List<String> checksums = run(host, HostQueries.script(CHECKSUMS, deadline, paths), root.text())
+                .lines()
+                .toList();
         for (int i = 0; i < files.size(); i++) {
             search.setChecksum(files.get(i), checksums.get(i));
         }

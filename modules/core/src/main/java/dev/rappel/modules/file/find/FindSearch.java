@@ -1,8 +1,5 @@
 package dev.rappel.modules.file.find;
 
-import java.util.Optional;
-import java.util.HashMap;
-
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
@@ -10,8 +7,10 @@ import dev.rappel.modules.file.path.HostPath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Collects the result of one {@code find} task from the listings of its paths. */
@@ -74,10 +73,7 @@ final class FindSearch {
         for (FoundEntry entry : entries) {
             if (filter.accepts(entry, listing.now())) {
                 if (entry.path().indexOf(0xFFFD) >= 0) {
-                    throw Failure.of(
-                                    Failure.Kind.FAILED,
-                                    "a file name is not UTF-8: "
-                                            + listing.path(entry))
+                    throw Failure.of(Failure.Kind.FAILED, "a file name is not UTF-8: " + listing.path(entry))
                             .help("rename the file, or skip it with `excludes`");
                 }
                 matches.add(new Match(listing.path(entry), entry));

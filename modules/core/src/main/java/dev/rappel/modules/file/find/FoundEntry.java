@@ -1,14 +1,12 @@
 package dev.rappel.modules.file.find;
 
-import java.util.Optional;
-
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.ModeFields;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A directory entry as printed by {@code find.sh}.

@@ -61,7 +61,8 @@ class AnsibleEditModuleTest extends FileModulesFixture {
     void edits_an_ini_file() throws Exception {
         var ini = new AnsibleEditModule<>(AnsibleEditModule.INI_FILE);
         sh("printf '[a]\\n;k=0\\nk=1\\n\\n[b]\\nk=1\\n' >f");
-        assertThat(text(apply(ini, "path: @/f, section: a, option: k, value: x"), "msg")).isEqualTo("option changed");
+        assertThat(text(apply(ini, "path: @/f, section: a, option: k, value: x"), "msg"))
+                .isEqualTo("option changed");
         apply(ini, "path: @/f, section: a, option: n, values: [p, q], no_extra_spaces: true");
         apply(ini, "path: @/f, section: b, state: absent");
         assertThat(Files.readString(directory.resolve("f"))).isEqualTo("[a]\nk = x\nn=p\nn=q\n\n");

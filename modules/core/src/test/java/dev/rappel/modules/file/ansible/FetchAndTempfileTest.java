@@ -1,13 +1,13 @@
 package dev.rappel.modules.file.ansible;
 
-import dev.rappel.engine.module.Change;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.util.List;
-import dev.rappel.engine.value.Value;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class FetchAndTempfileTest extends FileModulesFixture {
     private final FetchModule fetch = new FetchModule();
@@ -15,7 +15,8 @@ class FetchAndTempfileTest extends FileModulesFixture {
     @Test
     void fetches_below_the_host_name() throws Exception {
         sh("echo x >f");
-        Value.MapValue result = run(fetch, "src: @/f, dest: out, playbook_dir: @").result();
+        Value.MapValue result =
+                run(fetch, "src: @/f, dest: out, playbook_dir: @").result();
         assertThat(text(result, "dest")).isEqualTo(directory + "/out/here" + directory + "/f");
         assertThat(Path.of(text(result, "dest"))).hasContent("x");
         assertThat(plan(fetch, "src: @/f, dest: @/out", List.of())).isInstanceOf(Change.None.class);

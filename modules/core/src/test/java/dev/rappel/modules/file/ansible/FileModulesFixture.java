@@ -45,12 +45,7 @@ abstract class FileModulesFixture {
         Change<S> change = plan(module, yaml, List.of());
         Rounds.Round<S> round = run(module, yaml);
         if (change instanceof Change.Some<S> some && some.unknown().isEmpty()) {
-            assertThat(module.result(some.promised(), call(module, yaml))
-                            .fields()
-                            .entrySet())
-                    .containsAll(round.result().fields().entrySet().stream()
-                            .filter(field -> !field.getKey().equals("path"))
-                            .toList());
+            assertThat(module.result(some.promised(), call(module, yaml))).isEqualTo(round.result());
         }
         Rounds.undo(host(), round.undo());
         Rounds.undo(host(), round.undo() instanceof Undo.Steps steps ? new Undo.Steps(steps.tidy()) : round.undo());

@@ -69,4 +69,13 @@ class FindHereTest {
         assertThatThrownBy(() -> find("contains: x")).hasMessageContaining("contains");
         assertThatThrownBy(() -> find("age: 1y")).hasMessageContaining("`age` must be");
     }
+
+    @Test
+    void expands_paths_and_reports_checksums(@TempDir Path top) throws Exception {
+        Files.createDirectory(top.resolve("sub"));
+        Files.writeString(top.resolve("f"), "x\n");
+        var call = Arguments.call(FindArguments.class, "{paths: " + top + "/sub/.., get_checksum: true}");
+        assertThat(Rounds.observe(new LocalHost(), new FindModule(), call).toString())
+                .contains(top + "/f", "6fcf9dfbd479ed82697fee719b9f8c610a11ff2a");
+    }
 }

@@ -1,0 +1,1 @@
+files_root: /srv/differential/files
