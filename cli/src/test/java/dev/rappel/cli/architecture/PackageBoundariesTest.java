@@ -29,9 +29,10 @@ final class PackageBoundariesTest {
     static final ArchRule file = boundary(
             "modules.file",
             "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleStatModule AnsibleTemplateModule"
-                    + " FetchModule TempfileModule"
-                    + " BlockinfileModule CopyModule FileModule FileSpecs FindModule GetUrlModule LineinfileModule PlannedLink"
-                    + " ReplaceModule SlurpModule StatModule TemplateModule UnarchiveModule");
+                    + " BlockinfileModule CopyModule FetchModule FileEffect FileModule FileOwnership FilePlacement"
+                    + " FileSpecs FindModule GetUrlModule HostPath LineinfileModule NearestParent NewContent"
+                    + " PathChangeSteps PathEntry PathPrediction PathQuery PathState PlannedLink ReplaceModule"
+                    + " SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule UploadedContent");
 
     @ArchTest
     static final ArchRule etcd_host = boundary(

@@ -175,7 +175,7 @@ final class PathPlan {
                 dest, content, FileOwnership.of(owned), FilePlacement.validation(options.validate()), true);
         for (Act act : acts(placement.diff(state))) {
             List<Step> steps = new ArrayList<>(act.steps());
-            steps.replaceAll(step -> PathChangeSteps.isValidation(step) ? validation(options, dest) : step);
+            steps.replaceAll(step -> PathChangeSteps.isValidation(step) ? validation(options, dest, owned) : step);
             if (options.backup() && !(state.at() instanceof PathEntry.Absent)) {
                 String backup = query.path().text() + "." + snapshot.uniqueSuffix();
                 steps.addFirst(PathChangeSteps.run(BACKUP, dest.text(), backup));
@@ -191,9 +191,10 @@ final class PathPlan {
         }
     }
 
-    private Step validation(WriteOptions options, HostPath dest) {
+    private Step validation(WriteOptions options, HostPath dest, PathEntry.Owned owned) {
         HostPath staged = dest.stagingPath();
-        List<Value> parameters = new ArrayList<>(List.of(new Value.Text(staged.text())));
+        List<Value> parameters = new ArrayList<>(
+                List.of(ScriptFactory.values(Stream.of(staged.text(), dest.text(), PathChangeSteps.octal(owned)))));
         options.validation(staged).forEach(argument -> parameters.add(call.text("validate", argument)));
         return new Step.Run(new Script(
                 HostLocale.script(attributes.environment().keySet()) + VALIDATE,
