@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,17 +9,31 @@ import java.util.Optional;
 
 /** The arguments of a call, consumed in the order of the parameters. Any that are left over are an error. */
 final class Arguments {
-    private final List<Object> positional;
-    private final Map<String, Object> named;
-    private final Evaluation evaluation;
+    /** An argument whose evaluation failed. It is an error only if the filter uses it. */
+record Deferred(RuntimeException error) {}
 
-    Arguments(List<Object> positional, Map<String, Object> named, Evaluation evaluation) {
-        this.positional = new ArrayList<>(positional);
-        this.named = new LinkedHashMap<>(named);
-        this.evaluation = evaluation;
-    }
+private final List<Object> positional;
+private final Map<String, Object> named = new LinkedHashMap<>();
+private final Evaluation evaluation;
+private final SourceSpan span;
 
-    Evaluation evaluation() {
+Arguments(List<Object> positional, Map<String, Object> named, Evaluation evaluation, SourceSpan span) {
+this.positional = Py.list(positional.stream().map(evaluation::share));
+named.forEach((name, value) -> this.named.put(name, evaluation.share(value)));
+this.evaluation = evaluation;
+this.span = span;
+}
+
+/** Returns the arguments for another call at the same position. */
+Arguments with(List<Object> otherPositional, Map<String, Object> otherNamed) {
+return new Arguments(otherPositional, otherNamed, evaluation, span);
+}
+
+SourceSpan span() {
+return span;
+}
+
+Evaluation evaluation() {
         return evaluation;
     }
 
@@ -55,9 +70,13 @@ final class Arguments {
         return Py.isTrue(get(name, false));
     }
 
-    boolean keywordFlag(String name) {
-        return Py.isTrue(read(keyword(name).orElse(false)));
-    }
+    Object keyword(String name, Object fallback) {
+return read(keyword(name).orElse(fallback));
+}
+
+boolean keywordFlag(String name) {
+return Py.isTrue(keyword(name, false));
+}
 
     List<Object> rest() {
         List<Object> rest = Py.list(positional.stream().map(this::read));
@@ -72,12 +91,34 @@ final class Arguments {
         return keywords;
     }
 
-    Object read(Object value) {
-        return Py.defined(evaluation.read(value));
+    void discard() {
+positional.clear();
+named.clear();
+}
+
+Object read(Object value) {
+        return Py.defined(evaluation.read(raise(value)));
     }
 
-    /** Returns the result of the call after checking that every argument was used. */
-    Object finish(Object result) {
+    private static Object raise(Object value) {
+if (value instanceof Deferred deferred) {
+throw deferred.error();
+}
+return value;
+}
+
+/** Makes the call. As in Ansible, a call that uses an undefined value returns it instead of failing. */
+Object invoke(Py.Callable callable) {
+try {
+Object result = raise(callable.call(this));
+requireAllUsed();
+return evaluation.budget().charge(evaluation.share(result));
+} catch (JinjaException e) {
+return e.undefined().filter(_ -> !evaluation.isLenient()).orElseThrow(e::deferrable);
+}
+}
+
+private void requireAllUsed() {
         if (!positional.isEmpty()) {
             throw JinjaException.unsupported("this number of arguments");
         }
@@ -85,6 +126,6 @@ final class Arguments {
             throw JinjaException.unsupported(
                     "the argument `" + named.keySet().iterator().next() + "`");
         }
-        return evaluation.budget().charge(result);
+        
     }
 }

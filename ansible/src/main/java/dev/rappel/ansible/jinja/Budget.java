@@ -43,7 +43,7 @@ final class Budget {
         }
     }
 
-    /** Returns the value after charging its size. A cyclic value exceeds the depth limit. */
+    /** Returns the value after charging the size of its evaluated part. A cyclic value exceeds the depth limit. */
     Object charge(Object value) {
         spend(size(value, 0));
         return value;
@@ -53,12 +53,11 @@ final class Budget {
         checkDepth(depth);
         long size = value instanceof String text ? text.length() + 1L : 1;
         List<?> children = switch (value) {
-            case List<?> list -> list;
-            case Py.View view -> view.items();
-            case Map<?, ?> map ->
-                Stream.<Object>concat(map.keySet().stream(), map.values().stream())
-                        .toList();
-            default -> List.of();
+            case LazyList list -> list.slots();
+case LazyDict dict -> entries(dict.visited());
+case List<?> list -> list;
+case Map<?, ?> map -> entries(map);
+default -> List.of();
         };
         for (Object child : children) {
             size += size(child, depth + 1);
@@ -67,4 +66,8 @@ final class Budget {
         checkSize((double) size);
         return size;
     }
+
+private static List<Object> entries(Map<?, ?> map) {
+return Stream.<Object>concat(map.keySet().stream(), map.values().stream()).toList();
+}
 }

@@ -1,17 +1,21 @@
 package dev.rappel.ansible.jinja;
 
-import dev.rappel.engine.value.NameBindings;
-import dev.rappel.engine.value.Value;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Optional;
 import java.util.function.Supplier;
-
-/** The state of one evaluation. Once it has read a secret, its result is secret and its errors are masked. */
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+/**
+ * The state of one evaluation. A value is first <em>selected</em>, which leaves an engine scalar or a secret as it is,
+ * and then <em>read</em> as a Python value. Once a secret has been read, the result is secret and errors are masked.
+ */
 final class Evaluation {
-    /** Ends the evaluation at the first value that is not yet known or has failed. */
+    /** Ends the evaluation at a variable that has failed or is not yet known. */
     static final class Abort extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -23,12 +27,28 @@ final class Evaluation {
         }
     }
 
+    /** An element of a lazy container that has not been evaluated. */
+    record Pending(Supplier<Binding> binding) {}
+
+    /**
+     * What a template file adds to the context.
+     *
+     * @param variables takes precedence over the context's variables, and caches those that have been used
+     */
+    private record Frame(Map<String, Object> variables, Optional<List<Path>> includePath) {}
+
     private static final int MAX_CALL_DEPTH = 20;
+
     private final JinjaContext context;
     private final boolean lenient;
     private final Budget budget = new Budget();
+    private final KeyTypes keyTypes = new KeyTypes();
+    private final IdentityHashMap<Value.Secret, Object> revealed = new IdentityHashMap<>();
+    private Frame frame = new Frame(new HashMap<>(), Optional.empty());
     private boolean secret;
+    private boolean mutated;
     private int calls;
+    private int randomDraws;
 
     /**
      * @param lenient whether to apply the rules of connection variables: undefined is false, and scalars print and
@@ -47,73 +67,163 @@ final class Evaluation {
         return budget;
     }
 
+    KeyTypes keyTypes() {
+        return keyTypes;
+    }
+
     boolean isLenient() {
         return lenient;
     }
 
-    boolean hasReadSecret() {
-        return secret;
+    void markSecret() {
+        secret = true;
     }
 
-    Object find(String name) {
-        Object value = unwrap(context.variables().apply(name));
-        return value instanceof Py.Undefined ? Functions.find(name, this).orElse(value) : value;
+    void markMutated() {
+        mutated = true;
     }
 
-    static Object unwrap(Binding binding) {
-        return switch (binding) {
-            case Binding.Known(Value value) -> value;
-            case Binding.Undefined(String name) -> new Py.Undefined(name);
-            case Binding.Omitted _ -> Py.Constant.OMIT;
-            case Binding.Unknown _, Binding.Failed _ -> throw new Abort(binding);
-            case Binding.Mapping _, Binding.Sequence _ -> binding;
+    int nextRandomDraw() {
+        return randomDraws++;
+    }
+
+    /** Runs the body and converts its result or its error. */
+    Binding run(Supplier<Object> body, SourceSpan span, boolean allowUndefined) {
+        try {
+            Object result = budget.charge(Py.defined(body.get()));
+            Binding binding = new ResultExporter(!mutated).export(result);
+            return secret ? conceal(binding.force()) : binding;
+        } catch (JinjaException e) {
+            return e.undefined()
+                    .filter(_ -> allowUndefined)
+                    .map(undefined -> conceal(new Binding.Undefined(undefined.name())))
+                    .orElseGet(() -> new Binding.Failed(e.toDiagnostic(span, secret)));
+        } catch (Abort e) {
+            return e.result;
+        } catch (StackOverflowError _) {
+            return new Binding.Failed(JinjaException.limit("nested too deeply", Budget.MAX_DEPTH).toDiagnostic(span, false));
+        }
+    }
+
+    private Binding conceal(Binding result) {
+        return switch (result) {
+            case Binding.Known(Value value) when secret -> new Binding.Known(new Value.Secret(value));
+            case Binding.Undefined _ when secret -> new Binding.Undefined(Value.Secret.MASK);
+            default -> result;
         };
     }
 
-    /** Runs a macro or an included template. */
-    Object call(Supplier<Object> body) {
-        budget.iterate();
-        if (++calls > MAX_CALL_DEPTH) {
-            throw JinjaException.limit("too many nested macros and includes", MAX_CALL_DEPTH);
-        }
-        Object result = body.get();
-        calls--;
-        return result;
-    }
-
-    Object reveal(Object value) {
-        if (value instanceof Value.Secret hidden) {
-            secret = true;
-            return hidden.reveal();
-        }
+    /** Selects a variable. Changes that the template makes to it last until the end of the template. */
+    Object variable(String name) {
+        Object value = resolve(frame.variables().getOrDefault(name, new Pending(() -> context.variables().apply(name))));
+        frame.variables().put(name, value);
         return value;
     }
 
-    /** Converts an engine value to an immutable Python value, and returns any other value unchanged. */
-    Object read(Object value) {
-if (value instanceof Binding lazy) { return read(unwrap(lazy.force())); }
-        if (!(value instanceof Value engineValue)) {
+    /** Returns the directories in which lookups search for files. */
+    List<Path> searchPath() {
+        Object directories = read(variable("ansible_search_path"));
+        return directories instanceof Py.Undefined
+                ? List.of()
+                : Py.items(directories).stream().map(Py::string).map(Path::of).toList();
+    }
+
+    /** Returns the directories for {@code include} and {@code import}: by default, the playbook's. */
+    List<Path> includePath() {
+        return frame.includePath().orElseGet(() -> searchPath().reversed().stream().limit(1).toList());
+    }
+
+    /** Runs a template file with additional variables. */
+    Object inFile(Map<String, Object> variables, List<Path> includePath, Supplier<Object> body) {
+        Frame outer = frame;
+        frame = new Frame(new HashMap<>(outer.variables()), Optional.of(includePath));
+        frame.variables().putAll(variables);
+        try {
+            return call(body);
+        } finally {
+            frame = outer;
+        }
+    }
+
+    /** Runs a macro or another template. */
+    Object call(Supplier<Object> body) {
+        budget.iterate();
+        if (calls == MAX_CALL_DEPTH) {
+            throw JinjaException.limit("too many nested macros and includes", MAX_CALL_DEPTH);
+        }
+        calls++;
+        try {
+            return body.get();
+        } finally {
+            calls--;
+        }
+    }
+
+    Object select(Binding binding) {
+        return switch (binding) {
+            case Binding.Known(Value.ListValue list) ->
+                lazyList(list.items().stream().map(item -> () -> new Binding.Known(item)), binding);
+            case Binding.Known(Value.MapValue map) -> new LazyDict(mapping(map), binding, this);
+            case Binding.Known(Value value) -> value;
+            case Binding.Sequence sequence -> lazyList(sequence.items().stream(), binding);
+            case Binding.Mapping mapping -> new LazyDict(mapping, binding, this);
+            case Binding.Undefined(String name) -> new Py.Undefined(name);
+            case Binding.Omitted _ -> Py.Constant.OMIT;
+            case Binding.Unknown _, Binding.Failed _ -> throw new Abort(binding);
+        };
+    }
+
+    private LazyList lazyList(Stream<Supplier<Binding>> items, Binding origin) {
+        return new LazyList(items.map(Pending::new).toList(), Optional.of(origin), this);
+    }
+
+    private static Binding.Mapping mapping(Value.MapValue map) {
+        return new Binding.Mapping(
+                key -> {
+                    Value field = map.fields().get(key);
+                    return field == null ? new Binding.Undefined(key) : new Binding.Known(field);
+                },
+                () -> List.copyOf(map.fields().keySet()));
+    }
+
+    /** Selects the content of a slot of a lazy container. */
+    Object resolve(Object slot) {
+        return slot instanceof Pending pending ? select(pending.binding().get()) : share(slot);
+    }
+
+    /**
+     * Prepares a value for a call or for the output. As in Ansible, a container that the template has built is copied
+     * into a lazy one, and a lazy one is passed by reference.
+     */
+    Object share(Object value) {
+        return switch (value) {
+            case LazyList _, LazyDict _, Py.Tuple _, Py.Range _ -> value;
+            case List<?> list -> new LazyList(list, Optional.empty(), this);
+            case Map<?, ?> map -> new LazyDict(map, this);
+            default -> value;
+        };
+    }
+
+    Object reveal(Object value) {
+        if (!(value instanceof Value.Secret hidden)) {
             return value;
         }
-        budget.spend(1);
-        return switch (engineValue) {
-            case Value.Secret _ -> read(reveal(value));
-            case Value.Text text
-            when text.text().stripLeading().startsWith("$ANSIBLE_VAULT;") ->
+        secret = true;
+        return revealed.computeIfAbsent(hidden, _ -> select(new Binding.Known(hidden.reveal())));
+    }
+
+    /** Converts a selected value to a Python value, which may be undefined. */
+    Object read(Object value) {
+        return switch (reveal(value)) {
+            case Value.Text text when text.text().stripLeading().startsWith(LocalFiles.VAULT_HEADER) ->
                 throw JinjaException.badValue("the value is still encrypted");
             case Value.Int number -> number.number();
-            case Value.Decimal number
-            when number.isLongWhole() -> throw JinjaException.unsupported("a number outside the 64-bit range");
+            case Value.Decimal number when number.isLongWhole() -> throw JinjaException.overflow();
             case Value.Decimal number -> number.number();
             case Value.Bool bool -> bool.truth();
             case Value.Scalar scalar -> scalar.written();
             case Value.Nothing _ -> Py.Constant.NONE;
-            case Value.ListValue list -> list.items().stream().map(this::read).toList();
-            case Value.MapValue map -> {
-                Map<Object, Object> fields = new LinkedHashMap<>();
-                map.fields().forEach((key, field) -> fields.put(key, read(field)));
-                yield Collections.unmodifiableMap(fields);
-            }
+            case Object other -> other;
         };
     }
 
@@ -126,33 +236,5 @@ if (value instanceof Binding lazy) { return read(unwrap(lazy.force())); }
             return scalar.written();
         }
         return lenient && value instanceof Boolean ? value.toString() : Printer.str(read(value));
-    }
-
-    /** Converts a result to an engine value, dropping omitted items. */
-    static Value export(Object value) {
-        return switch (Py.defined(value)) {
-            case Value original -> original;
-            case String text -> new Value.Text(text);
-            case Long number -> new Value.Int(number);
-            case Double number -> new Value.Decimal(number, Printer.str(number));
-            case Boolean truth -> new Value.Bool(truth);
-            case Py.Constant constant when constant == Py.Constant.NONE -> new Value.Nothing();
-            case Py.View view -> export(view.items());
-            case List<?> list ->
-                new Value.ListValue(list.stream()
-                        .filter(item -> item != Py.Constant.OMIT)
-                        .map(Evaluation::export)
-                        .toList());
-            case Map<?, ?> map -> {
-                SequencedMap<String, Value> fields = new LinkedHashMap<>();
-                map.forEach((key, field) -> {
-                    if (field != Py.Constant.OMIT) {
-                        fields.put(Py.string(key), export(field));
-                    }
-                });
-                yield new Value.MapValue(fields);
-            }
-            default -> throw JinjaException.unsupported(Py.type(value) + " as a result");
-        };
     }
 }

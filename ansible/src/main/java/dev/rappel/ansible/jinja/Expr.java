@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import java.nio.file.InvalidPathException;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -15,9 +16,10 @@ record Expr(SourceSpan span, Function<Scope, Object> body) {
         } catch (JinjaException e) {
             throw e.at(span);
         } catch (ArithmeticException e) {
-            throw JinjaException.unsupported("a number outside the 64-bit range")
-                    .at(span);
-        }
+            throw JinjaException.overflow().at(span);
+} catch (InvalidPathException e) {
+throw JinjaException.badValue("invalid path: " + e.getReason()).at(span);
+}
     }
 
     /** Evaluates to a Python value, which may be undefined. */

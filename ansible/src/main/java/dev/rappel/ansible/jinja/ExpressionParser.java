@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.function.BiFunction;
 import dev.rappel.engine.text.Diagnostic;
 
 import dev.rappel.engine.text.SourceSpan;
@@ -15,39 +16,28 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Compiles expressions with Jinja's precedence, and records the variables that they read. */
+/** Compiles expressions with Jinja's precedence. */
 final class ExpressionParser {
     private static final List<List<String>> BINARY_LEVELS =
             List.of(List.of("+", "-"), List.of("~"), List.of("*", "/", "//", "%"), List.of("**"));
     private static final List<String> COMPARISONS = List.of("==", "!=", "<", "<=", ">", ">=", "in");
 
     private final Tokens tokens;
-    private final Set<String> freeNames = new TreeSet<>();
-final List<Diagnostic> unsupported = new ArrayList<>();
-    private Set<String> locals = new HashSet<>();
+    private final References references;
 
-    ExpressionParser(Tokens tokens) {
-        this.tokens = tokens;
-    }
+/** Whether string literals are templates, as they are in conditions. */
+private final boolean templatedLiterals;
 
-    Set<String> freeNames() {
-        return Collections.unmodifiableSet(freeNames);
-    }
+/** Whether the parser is inside the arguments of a lookup, whose literal terms are templates too. */
+private boolean inLookup;
 
-    void declare(List<String> names) {
-        locals.addAll(names);
-    }
+ExpressionParser(Tokens tokens, References references, boolean templatedLiterals) {
+this.tokens = tokens;
+this.references = references;
+this.templatedLiterals = templatedLiterals;
+}
 
-    <T> T scoped(List<String> names, Supplier<T> parser) {
-        Set<String> outer = locals;
-        locals = new HashSet<>(outer);
-        declare(names);
-        T result = parser.get();
-        locals = outer;
-        return result;
-    }
-
-    /** Parses one expression, or a tuple without parentheses. */
+/** Parses one expression, or a tuple without parentheses. */
     Expr tuple(boolean conditional) {
         Supplier<Expr> item = conditional ? this::expression : () -> tokens.nested(() -> logical(true));
         Expr first = item.get();
@@ -70,7 +60,7 @@ final List<Diagnostic> unsupported = new ArrayList<>();
             Expr condition = logical(true);
             Expr otherwise = tokens.accept("else")
                     ? expression()
-                    : new Expr(value.span(), scope -> scope.evaluation().isLenient() ? "" : Py.NO_ELSE);
+                    : new Expr(value.span(), scope -> scope.evaluation().isLenient() ? "" : Py.Constant.NO_ELSE);
             return new Expr(value.span(), scope -> (condition.test(scope) ? value : otherwise).select(scope));
         });
     }
@@ -178,18 +168,28 @@ final List<Diagnostic> unsupported = new ArrayList<>();
         return switch (token.kind()) {
             case NAME -> name(tokens.next());
             case NUMBER -> constant(span, number(tokens.next()));
-            case STRING -> {
-                StringBuilder text = new StringBuilder();
-                while (tokens.peek().kind() == Token.Kind.STRING) {
-                    text.append(tokens.next().text());
-                }
-                yield constant(span, text.toString());
-            }
-            default -> throw tokens.expected("an expression");
+            case STRING -> string();
+default -> throw tokens.expected("an expression");
         };
     }
 
-    private Expr dictionary(SourceSpan span) {
+    private Expr string() {
+SourceSpan span = tokens.peek().span();
+boolean startsTerm = Stream.of("(", "[", ",", ":").anyMatch(word -> tokens.is(-1, word));
+StringBuilder parts = new StringBuilder();
+while (tokens.peek().kind() == Token.Kind.STRING) {
+parts.append(tokens.next().text());
+}
+String text = parts.toString();
+boolean isTerm = inLookup && startsTerm && Stream.of(")", "]", ",", "}").anyMatch(tokens::is);
+if (!(templatedLiterals || isTerm) || !JinjaTemplate.isTemplate(text)) {
+return constant(span, text);
+}
+return new Expr(span, scope -> scope.evaluation().call(() ->
+new JinjaTemplate(JinjaTemplate.Kind.STRING, text, (_, _) -> span, Syntax.DEFAULT, false).value(scope.evaluation())));
+}
+
+private Expr dictionary(SourceSpan span) {
         List<Map.Entry<Expr, Expr>> entries = new ArrayList<>();
         separated("}", () -> {
             Expr key = expression();
@@ -199,20 +199,30 @@ final List<Diagnostic> unsupported = new ArrayList<>();
         return new Expr(span, scope -> {
             Map<Object, Object> map = new LinkedHashMap<>();
             entries.forEach(entry -> map.put(
-                    Py.key(entry.getKey().defined(scope)), entry.getValue().defined(scope)));
+                    Py.key(entry.getKey().defined(scope)), entry.getValue().evaluate(scope)));
             return scope.evaluation().budget().charge(map);
         });
     }
 
     private static Object number(Token token) {
         String digits = token.text().replace("_", "");
-        try {
-            if (digits.matches("\\d+")) {
+        if (digits.matches("0+[1-9]\\d*")) {
+throw JinjaException.syntax("an integer cannot start with 0").at(token.span());
+}
+try {
+if (digits.matches("(?i)0[xob].*")) {
+return Long.valueOf(digits.substring(2), switch (Character.toLowerCase(digits.charAt(1))) {
+case 'x' -> 16;
+case 'o' -> 8;
+default -> 2;
+});
+}
+if (digits.matches("\\d+")) {
                 return Long.valueOf(digits);
             }
             return Double.valueOf(digits);
         } catch (NumberFormatException _) {
-            throw JinjaException.unsupported("a number outside the 64-bit range")
+            throw JinjaException.overflow()
                     .at(token.span());
         }
     }
@@ -224,21 +234,50 @@ final List<Diagnostic> unsupported = new ArrayList<>();
             case "false", "False" -> constant(token.span(), false);
             case "none", "None" -> constant(token.span(), Py.Constant.NONE);
             case "omit" -> constant(token.span(), Py.Constant.OMIT);
-            default -> {
-                if (!locals.contains(name) && !tokens.is("(")) {
-                    freeNames.add(name);
-                }
-                yield new Expr(token.span(), scope -> scope.find(name));
-            }
-        };
-    }
+            default -> tokens.is("(") && !references.isLocal(name) ? function(token) : variable(token);
+};
+}
 
-    private static Expr constant(SourceSpan span, Object value) {
+private Expr variable(Token name) {
+references.use(name.text());
+return new Expr(name.span(), scope -> scope.find(name.text()));
+}
+
+/** Parses the call of a global function. */
+private Expr function(Token name) {
+Expr function = new Expr(name.span(), scope -> scope.find(name.text()));
+if (Functions.UNSUPPORTED.contains(name.text())) {
+return call(references.refuse("the function `" + name.text() + "`", name.span()));
+}
+if (!Functions.LOOKUPS.contains(name.text())) {
+return call(function);
+}
+Token plugin = tokens.peek(1);
+if (plugin.kind() == Token.Kind.STRING && (tokens.is(2, ",") || tokens.is(2, ")")) && !Lookups.isSupported(plugin.text())) {
+function = references.refuse("the lookup `" + plugin.text() + "`", plugin.span());
+}
+boolean outer = inLookup;
+inLookup = true;
+Expr call = call(function);
+inLookup = outer;
+return call;
+}
+
+private Expr call(Expr function) {
+Function<Scope, Arguments> arguments = arguments(function.span(), Expr::select);
+return new Expr(function.span(), scope -> switch (function.evaluate(scope)) {
+case Py.Callable callable -> arguments.apply(scope).invoke(callable);
+case Py.Undefined undefined when !scope.evaluation().isLenient() -> undefined;
+case Object other -> throw Py.expected("a function", other);
+});
+}
+
+private static Expr constant(SourceSpan span, Object value) {
         return new Expr(span, _ -> value);
     }
 
     private static List<Object> values(List<Expr> items, Scope scope) {
-        return Py.list(items.stream().map(item -> item.defined(scope)));
+        return Py.list(items.stream().map(item -> item.evaluate(scope)));
     }
 
     /** Parses comma-separated items up to and including the closing bracket. */
@@ -266,15 +305,8 @@ final List<Diagnostic> unsupported = new ArrayList<>();
             } else if (tokens.accept("[")) {
                 result = subscript(owner);
             } else {
-                Function<Scope, Arguments> arguments = arguments();
-                result = new Expr(owner.span(), scope -> {
-                    if (!(owner.defined(scope) instanceof Py.Callable callable)) {
-                        throw JinjaException.badValue("this value is not callable");
-                    }
-                    Arguments given = arguments.apply(scope);
-                    return given.finish(callable.call(given));
-                });
-            }
+                result = call(owner);
+}
         }
         return result;
     }
@@ -298,7 +330,7 @@ final List<Diagnostic> unsupported = new ArrayList<>();
                         Members.find(owner.select(scope), parts.getFirst().evaluate(scope), false, scope.evaluation()));
     }
 
-    private Function<Scope, Arguments> arguments() {
+    private Function<Scope, Arguments> arguments(SourceSpan span, BiFunction<Expr, Scope, Object> evaluator) {
         List<Expr> positional = new ArrayList<>();
         Map<String, Expr> named = new LinkedHashMap<>();
         if (tokens.accept("(")) {
@@ -315,44 +347,66 @@ final List<Diagnostic> unsupported = new ArrayList<>();
             });
         }
         return scope -> {
-            List<Object> values = Py.list(positional.stream().map(item -> item.select(scope)));
+            List<Object> values = Py.list(positional.stream().map(item -> evaluator.apply(item, scope)));
             Map<String, Object> keywords = new LinkedHashMap<>();
-            named.forEach((name, value) -> keywords.put(name, value.select(scope)));
-            return new Arguments(values, keywords, scope.evaluation());
+            named.forEach((name, value) -> keywords.put(name, evaluator.apply(value, scope)));
+            return new Arguments(values, keywords, scope.evaluation(), span);
         };
     }
 
-    private Expr filters(Expr start) {
-        Expr result = start;
-        while (tokens.is("|") || tokens.is("is")) {
-            tokens.descend();
-            Expr input = result;
-            boolean test = tokens.next().text().equals("is");
-            boolean negated = test && tokens.accept("not");
-            SourceSpan span = tokens.peek().span();
-            StringBuilder name = new StringBuilder(tokens.expect(Token.Kind.NAME));
-            while (tokens.accept(".")) {
-                name.append('.').append(tokens.expect(Token.Kind.NAME));
-            }
-            Plugins.Plugin plugin;
-            try {
-                plugin = test ? Plugins.test(name.toString()) : Plugins.filter(name.toString());
-            } catch (JinjaException e) {
-                unsupported.add(e.toDiagnostic(span, false));
-arguments();
-result = new Expr(span, _ -> { throw JinjaException.unsupported("`" + name + "`"); });
-continue;
-            }
-            Function<Scope, Arguments> arguments = test && hasBareArgument() ? bareArgument() : arguments();
-            result = new Expr(span, scope -> {
-                Object value = plugin.apply(input.select(scope), arguments.apply(scope));
-                return negated ? (Object) !Py.isTrue(value) : value;
-            });
-        }
-        return result;
-    }
+    /** Evaluates an argument of a filter such as {@code ternary}, which may ignore it together with its error. */
+private static Object selectOrDefer(Expr argument, Scope scope) {
+try {
+return argument.select(scope);
+} catch (Evaluation.Abort e) {
+return new Arguments.Deferred(e);
+} catch (JinjaException e) {
+if (!e.isDeferrable()) {
+throw e;
+}
+return new Arguments.Deferred(e);
+}
+}
 
-    private boolean hasBareArgument() {
+/** Parses the filters and tests that follow a value. */
+Expr filters(Expr start) {
+Expr result = start;
+while (tokens.is("|") || tokens.is("is")) {
+tokens.descend();
+result = tokens.next().text().equals("is") ? test(result) : filter(result);
+}
+return result;
+}
+
+Expr filter(Expr input) {
+SourceSpan span = tokens.peek().span();
+String name = pluginName();
+Function<Scope, Arguments> arguments = arguments(span, ExpressionParser::selectOrDefer);
+return Plugins.findFilter(name)
+.map(filter -> new Expr(span, scope -> filter.apply(input.select(scope), arguments.apply(scope))))
+.orElseGet(() -> references.refuse("the filter `" + name + "`", span));
+}
+
+private Expr test(Expr input) {
+boolean negated = tokens.accept("not");
+SourceSpan span = tokens.peek().span();
+String name = pluginName();
+Function<Scope, Arguments> arguments = hasBareArgument() ? bareArgument(span) : arguments(span, Expr::select);
+Expr result = Plugins.findTest(name)
+.map(test -> new Expr(span, scope -> test.apply(input.select(scope), arguments.apply(scope))))
+.orElseGet(() -> references.refuse("the test `" + name + "`", span));
+return negated ? new Expr(span, scope -> !result.test(scope)) : result;
+}
+
+private String pluginName() {
+StringBuilder name = new StringBuilder(tokens.expect(Token.Kind.NAME));
+while (tokens.accept(".")) {
+name.append('.').append(tokens.expect(Token.Kind.NAME));
+}
+return name.toString();
+}
+
+private boolean hasBareArgument() {
         return switch (tokens.peek().kind()) {
             case NAME -> Stream.of("else", "or", "and").noneMatch(tokens::is);
             case STRING, NUMBER -> true;
@@ -360,8 +414,7 @@ continue;
         };
     }
 
-    private Function<Scope, Arguments> bareArgument() {
-        Expr argument = postfix(primary());
-        return scope -> new Arguments(List.of(argument.select(scope)), Map.of(), scope.evaluation());
+    private Function<Scope, Arguments> bareArgument(SourceSpan span) { Expr argument = postfix(primary());
+        return scope -> new Arguments(List.of(argument.select(scope)), Map.of(), scope.evaluation(), span);
     }
 }

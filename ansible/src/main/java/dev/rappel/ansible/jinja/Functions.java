@@ -1,36 +1,47 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.Set;
+import java.util.Iterator;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Global functions and lookups. */
+/** Global functions. */
 final class Functions {
-    private Functions() {}
+static final Set<String> LOOKUPS = Set.of("lookup", "query", "q");
+static final Set<String> UNSUPPORTED = Set.of("now", "cycler", "lipsum", "super", "caller");
 
-    static Optional<Object> find(String name, Evaluation evaluation) {
-        Py.Callable function = switch (name) {
-            case "range" -> Functions::range;
-            case "dict" -> Functions::dict;
-            case "namespace" -> arguments -> new Members.Namespace(dict(arguments));
-            case "lookup" -> arguments -> lookup(arguments, evaluation);
-            case "query", "q" -> arguments -> new ArrayList<>(List.of(arguments.read(lookup(arguments, evaluation))));
-            default -> null;
-        };
-        return Optional.ofNullable(function);
-    }
+private Functions() {}
 
-    private static Map<Object, Object> dict(Arguments arguments) {
+static Optional<Object> find(String name) {
+Py.Callable function = switch (name) {
+case "range" -> Functions::range;
+case "dict" -> Functions::dict;
+case "namespace" -> arguments -> new Members.Namespace(dict(arguments));
+case "joiner" -> Functions::joiner;
+case "undef" -> arguments -> new Py.Undefined(arguments.string("hint", "undef()"));
+case "lookup" -> arguments -> Lookups.call(arguments, false);
+case "query", "q" -> arguments -> Lookups.call(arguments, true);
+default -> null;
+};
+return Optional.ofNullable(function);
+}
+
+private static Py.Callable joiner(Arguments arguments) {
+Object separator = arguments.get("sep", ", ");
+Iterator<Object> separators = Stream.<Object>iterate("", _ -> separator).iterator();
+return _ -> separators.next();
+}
+
+static Map<Object, Object> dict(Arguments arguments) {
         Object source = arguments.get("", List.of());
         Map<Object, Object> result = new LinkedHashMap<>();
         for (Object item : source instanceof Map ? Py.pairs(source) : Py.items(source)) {
-            List<Object> pair = Py.items(item);
-            if (pair.size() != 2) {
-                throw Py.expected("a pair", item);
-            }
-            result.put(Py.key(pair.get(0)), pair.get(1));
+            List<Object> pair = Py.pair(item);
+result.put(Py.key(pair.get(0)), pair.get(1));
         }
         result.putAll(arguments.keywords());
         return result;
@@ -41,13 +52,15 @@ final class Functions {
         if (bounds.isEmpty() || bounds.size() > 3) {
             throw JinjaException.badValue("`range` takes one to three arguments");
         }
-        long end = bounds.get(bounds.size() == 1 ? 0 : 1);
-        long step = bounds.size() == 3 ? bounds.get(2) : 1;
-        if (step == 0) {
+        return range(bounds.size() == 1 ? 0 : bounds.get(0), bounds.get(bounds.size() == 1 ? 0 : 1), bounds.size() == 3 ? bounds.get(2) : 1);
+}
+
+static Py.Range range(long start, long end, long step) {
+if (step == 0) {
             throw JinjaException.badValue("the step of a range cannot be zero");
         }
         List<Object> items = new ArrayList<>();
-        for (long i = bounds.size() == 1 ? 0 : bounds.get(0);
+        for (long i = start;
                 step > 0 ? i < end : i > end;
                 i = Math.addExact(i, step)) {
             if (items.size() == Budget.MAX_ITERATIONS) {
@@ -55,26 +68,7 @@ final class Functions {
             }
             items.add(i);
         }
-        return new Py.View(items);
+        return new Py.Range(items);
     }
 
-    private static Object lookup(Arguments arguments, Evaluation evaluation) {
-        String plugin = Plugins.shortName(arguments.string("plugin"));
-        if (!plugin.equals("env") && !plugin.equals("vars")) {
-            throw JinjaException.unsupported("the lookup `" + plugin + "`");
-        }
-        String name = arguments.string("name");
-        Optional<Object> fallback = arguments.keyword("default");
-        if (plugin.equals("env")) {
-            return evaluation
-                    .context()
-                    .environment()
-                    .apply(name)
-                    .<Object>map(value -> value)
-                    .or(() -> fallback)
-                    .orElse("");
-        }
-        Object value = evaluation.find(name);
-        return value instanceof Py.Undefined ? fallback.orElse(value) : value;
-    }
 }

@@ -28,21 +28,28 @@ public final class InventoryJinja implements InventoryTemplates {
         String source = lone ? stripped : text;
         EmbeddedPosition position =
                 EmbeddedPosition.verbatim(new SourceSpan(new SourceText("inventory", source), 0, source.length()));
-        Binding hosts = new Binding.Mapping(
-                host -> hostvars.apply(host).map(found -> mapping(name -> find(found, name))).orElse(new Binding.Undefined(host)), InventoryJinja::refuseIteration);
-        JinjaContext context = new JinjaContext(
-                name -> name.equals("hostvars") ? hosts : find(variables, name), new LocalFiles(new Vault(List.of())), environment);
+        Binding hosts = mapping(host -> hostvars.apply(host).map(found -> mapping(name -> find(found, name))).orElse(new Binding.Undefined(host)));
+JinjaContext context = new JinjaContext(
+                name -> name.equals("hostvars") ? hosts : find(variables, name), new LocalFiles(Vault.current()), environment);
         return JinjaTemplate.compile(JinjaTemplate.Kind.STRING, source, position, new DiagnosticCollector())
-                .map(template -> template.evaluate(new Evaluation(context, true)))
-                .flatMap(result -> switch (result) {
-                    case Binding.Known(Value value) -> Optional.of(value);
-                    case Binding.Omitted _ -> Optional.of(new Value.Nothing());
-                    default -> Optional.<Value>empty();
-                })
+                .flatMap(template -> evaluate(template, context))
                 .map(value -> lone ? value : asText(value));
     }
 
-    private static Binding mapping(Function<String, Binding> entries) {
+    private static Optional<Value> evaluate(JinjaTemplate template, JinjaContext context) {
+try {
+return switch (template.evaluate(new Evaluation(context, true)).force()) {
+case Binding.Known(Value value) -> Optional.of(value);
+case Binding.Omitted _ -> Optional.of(new Value.Nothing());
+default -> Optional.empty();
+};
+} catch (JinjaException _) {
+// The result is `hostvars` itself, which cannot be listed.
+return Optional.empty();
+}
+}
+
+private static Binding mapping(Function<String, Binding> entries) {
         return new Binding.Mapping(entries, InventoryJinja::refuseIteration);
     }
 

@@ -8,7 +8,8 @@ public enum JinjaErrorCode implements DiagnosticCode {
     UNSUPPORTED("R0802"),
     UNDEFINED("R0803"),
     BAD_VALUE("R0804"),
-    LIMIT("R0805");
+    LIMIT("R0805"),
+    UNREADABLE_FILE("R0806");
 
     private final String id;
 

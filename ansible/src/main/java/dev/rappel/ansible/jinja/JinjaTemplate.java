@@ -27,123 +27,123 @@ public final class JinjaTemplate {
         FILE
     }
 
+
     private final Kind kind;
     private final SourceSpan span;
-    private final Function<Scope, Object> body;
-    private final Set<String> names;
-    private final List<Diagnostic> unsupported;
+    private final Tokens tokens;
+    private final References references = new References();
+    private final StatementParser.Statement body;
+    private final String newline;
     private final int trailingNewlines;
-    private final boolean hasHeader;
 
-    private JinjaTemplate(Kind kind, String text, EmbeddedPosition position) {
+    /** @param included whether Jinja loads the text for {@code include} or {@code import}, instead of Ansible */
+    JinjaTemplate(Kind kind, String text, EmbeddedPosition position, Syntax syntax, boolean included) {
         this.kind = kind;
         span = position.span(0, text.length());
-        trailingNewlines = trailingNewlines(text);
-        hasHeader = text.startsWith(Lexer.HEADER);
-        Lexer lexer = new Lexer(text, position);
-        boolean template = kind == Kind.STRING || kind == Kind.FILE;
-        Tokens tokens = new Tokens(template ? lexer.template(kind == Kind.STRING) : lexer.expression());
-        ExpressionParser expressions = new ExpressionParser(tokens);
-        if (template) {
-            StatementParser.Statement block = new StatementParser(tokens, expressions, hasHeader).template();
-            body = scope -> Output.capture(block, scope);
-        } else {
-            body = expressions.expression()::select;
-            tokens.expect(Token.Kind.END);
+        newline = syntax.newline();
+        if (included && text.startsWith(Syntax.HEADER)) {
+            throw JinjaException.unsupported("a `#jinja2:` header in an included template").at(span);
         }
-        names = expressions.freeNames();
-unsupported = List.copyOf(expressions.unsupported);
+        Lexer lexer = new Lexer(text, position, syntax);
+        boolean textual = kind == Kind.STRING || kind == Kind.FILE;
+        trailingNewlines = textual ? trailingNewlines(text) : 0;
+        if (textual && !included && !syntax.isTemplate(text)) {
+            tokens = new Tokens(List.of());
+            body = (_, output) -> output.add(text, span);
+        } else if (textual || (kind == Kind.CONDITION && syntax.isEnclosed(text.strip()))) {
+            lexer = textual ? lexer : new Lexer(text.stripTrailing(), position, syntax);
+            tokens = new Tokens(lexer.template(kind != Kind.FILE));
+            body = new StatementParser(tokens, references, lexer.syntax()).template();
+        } else {
+            tokens = new Tokens(lexer.expression());
+            Expr expression = new ExpressionParser(tokens, references, kind == Kind.CONDITION).expression();
+            tokens.expect(Token.Kind.END);
+            body = (scope, output) -> output.add(expression.select(scope), expression.span());
+        }
     }
 
     /** Compiles the text, or reports its first error. */
     public static Optional<JinjaTemplate> compile(
             Kind kind, String text, EmbeddedPosition position, DiagnosticCollector problems) {
         try {
-            return Optional.of(new JinjaTemplate(kind, text, position));
+            return Optional.of(new JinjaTemplate(kind, text, position, Syntax.DEFAULT, false));
         } catch (JinjaException e) {
             problems.add(e.toDiagnostic(position.span(0, text.length()), false));
             return Optional.empty();
         }
     }
 
-    /** Returns the variables that may be read by name, sorted. Includes and lookups can read others. */
-    public Set<String> names() {
-        return names;
-    }
-
     /** Whether Ansible would template this string. */
     public static boolean isTemplate(String text) {
-        return text.startsWith(Lexer.HEADER) || text.contains("{{") || text.contains("{%") || text.contains("{#");
+        return Syntax.DEFAULT.isTemplate(text);
+    }
+
+    /** Returns the variables that may be read by name, sorted. Includes and lookups can read others. */
+    public Set<String> names() {
+        return references.freeNames();
     }
 
     /** Returns the filters, tests, lookups and statements that fail if an evaluation reaches them. */
     public List<Diagnostic> unsupported() {
-        return unsupported;
+        return references.unsupported();
     }
 
-    /** Returns the error for an {@link Binding.Undefined} result. */
+    /** Returns the error for a {@link Binding.Undefined} result. */
     public Diagnostic undefined(String name) {
-        return Diagnostic.error(JinjaErrorCode.UNDEFINED, "`" + name + "` is undefined", span);
+        return JinjaException.of(new Py.Undefined(name)).toDiagnostic(tokens.locate(name).orElse(span), false);
     }
 
+    /** Evaluates the template. A file that uses an undefined value fails; any other kind is itself undefined. */
     public Binding evaluate(JinjaContext context) {
         return evaluate(new Evaluation(context, false));
     }
 
     Binding evaluate(Evaluation evaluation) {
-        try {
-            Object result = body.apply(new Scope(evaluation));
-            if (result instanceof Py.Undefined undefined) {
-                return new Binding.Undefined(undefined.name());
-            }
-            if (result == Py.Constant.OMIT && kind != Kind.CONDITION && kind != Kind.FILE) {
-                return new Binding.Omitted();
-            }
-            if (result instanceof Binding lazy && kind != Kind.CONDITION && kind != Kind.FILE) {
-                return lazy;
-            }
-            evaluation.budget().charge(result);
-            Value value = Evaluation.export(finish(evaluation.reveal(result), evaluation));
-            return new Binding.Known(evaluation.hasReadSecret() ? new Value.Secret(value) : value);
-        } catch (JinjaException e) {
-            return new Binding.Failed(e.toDiagnostic(span, evaluation.hasReadSecret()));
-        } catch (Evaluation.Abort e) {
-            return e.result;
-        }
+        return evaluation.run(
+                () -> switch (kind) {
+                    case EXPRESSION, STRING -> value(evaluation);
+                    case CONDITION -> condition(evaluation);
+                    case FILE -> text(evaluation);
+                },
+                span,
+                kind != Kind.FILE);
     }
 
-    Object include(Scope scope) {
-        if (hasHeader) {
-            throw JinjaException.unsupported("a `#jinja2:` header in an included template");
-        }
-        return body.apply(scope);
-    }
-
-    private Object finish(Object result, Evaluation evaluation) {
-        return switch (kind) {
-            case EXPRESSION -> result;
-            case CONDITION -> {
-                Object value = Py.defined(evaluation.read(result));
-                if (!(value instanceof Boolean)) {
-                    throw JinjaException.badValue("a condition must be a boolean, not " + Py.type(value));
-                }
-                yield value;
-            }
-            case FILE -> {
-                String text = Output.print(Py.defined(result), evaluation);
-                yield result instanceof String || result instanceof Value.Text ? restoreNewlines(text) : text;
-            }
-            case STRING ->
-                switch (result) {
-                    case String text -> restoreNewlines(text);
-                    case Value.Text text -> restoreNewlines(text.text());
-                    default -> result;
-                };
+    /** Returns the output with its own type, and with the trailing newlines of the source if it is a string. */
+    Object value(Evaluation evaluation) {
+        Object result = evaluation.reveal(Output.capture(this::execute, Scope.of(evaluation)));
+        return switch (result) {
+            case String text -> restoreNewlines(text);
+            case Value.Text text -> restoreNewlines(text.text());
+            default -> result;
         };
     }
 
+    String text(Evaluation evaluation) {
+        Object result = value(evaluation);
+        if (result == Py.Constant.NO_ELSE) {
+            throw JinjaException.missingElse().at(span);
+        }
+        return result == Py.Constant.NONE ? "" : Output.print(result, evaluation);
+    }
+
+    void execute(Scope scope, Output output) {
+        if (span.source().isDecrypted() && kind == Kind.FILE) {
+            scope.evaluation().markSecret();
+        }
+        body.execute(scope, output);
+    }
+
+    private Object condition(Evaluation evaluation) {
+        Object result = evaluation.read(value(evaluation));
+        if (!(result instanceof Boolean)) {
+            throw JinjaException.badValue("a condition must be a boolean, not " + Py.type(result));
+        }
+        return result;
+    }
+
     private String restoreNewlines(String text) {
-        return text + "\n".repeat(Math.max(0, trailingNewlines - trailingNewlines(text)));
+        return text + newline.repeat(Math.max(0, trailingNewlines - trailingNewlines(text)));
     }
 
     private static int trailingNewlines(String text) {

@@ -1,5 +1,9 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
 import dev.rappel.engine.value.EmbeddedPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,32 +12,38 @@ import java.util.regex.Pattern;
 
 /** Splits a template into tokens and applies whitespace control. */
 final class Lexer {
-    private static final Pattern OPEN = Pattern.compile("\\{([{%#])([-+]?)");
-    private static final Pattern RAW = Pattern.compile("\\s*raw\\s*(?:-%}\\s*|%})");
-    private static final Pattern END_RAW = Pattern.compile("\\{%([-+]?)\\s*endraw\\s*([-+]?)%}");
-    private static final Pattern END_COMMENT = Pattern.compile("([-+]?)#}");
-    private static final Pattern END_PRINT = Pattern.compile("(-?)}}");
-    private static final Pattern END_STATEMENT = Pattern.compile("([-+]?)%}");
     private static final Pattern WORD = Pattern.compile("(?<name>[A-Za-z_]\\w*)"
-            + "|(?<number>(?<!\\.)\\d[\\d_]*(?:\\.\\d[\\d_]*)?(?:[eE][-+]?\\d+)?|\\d+)"
+            + "|(?<number>0[xX][\\da-fA-F_]+|0[oO][0-7_]+|0[bB][01_]+|(?<!\\.)\\d[\\d_]*(?:\\.\\d[\\d_]*)?(?:[eE][-+]?\\d+)?|\\d+)"
             + "|//|\\*\\*|[=!<>]=|[-+*/%~\\[\\](){}<>=.:|,]");
-    private static final Pattern HEADER_OPTION =
-            Pattern.compile("\\s*(trim_blocks|lstrip_blocks)\\s*:\\s*(True|False)\\s*");
-    static final String HEADER = "#jinja2:";
+    private static final Pattern NUMERIC_ESCAPE =
+Pattern.compile("[0-7]{1,3}|x\\p{XDigit}{2}|u\\p{XDigit}{4}|U000\\p{XDigit}{5}");
 
-    private final String text;
-    private final EmbeddedPosition position;
-    private final List<Token> tokens = new ArrayList<>();
-    private boolean trimBlocks = true;
-    private boolean lstripBlocks;
-    private int at;
+private final String text;
+private final EmbeddedPosition position;
+private final List<Token> tokens = new ArrayList<>();
+private Syntax syntax;
+private int at;
 
-    Lexer(String text, EmbeddedPosition position) {
-        this.text = text;
-        this.position = position;
-    }
+/** Like Jinja, reads every kind of line break as a line feed. */
+Lexer(String source, EmbeddedPosition position, Syntax syntax) {
+int[] dropped = Pattern.compile("\r\n").matcher(source).results().mapToInt(MatchResult::start).toArray();
+Arrays.setAll(dropped, i -> dropped[i] - i);
+this.text = source.replace("\r\n", "\n").replace('\r', '\n');
+this.position = (from, to) -> position.span(sourceOffset(from, dropped), sourceOffset(to, dropped));
+this.syntax = syntax;
+}
 
-    List<Token> expression() {
+private static int sourceOffset(int offset, int[] dropped) {
+int found = Arrays.binarySearch(dropped, offset);
+return offset + (found < 0 ? -found - 1 : found);
+}
+
+/** Returns the syntax, including the header of a template that has been read. */
+Syntax syntax() {
+return syntax;
+}
+
+List<Token> expression() {
         while (skipWhitespace()) {
             word(false);
         }
@@ -43,58 +53,64 @@ final class Lexer {
 
     /** Reads a template without its final newline. Ansible keeps backslashes in the print tags of playbook strings. */
     List<Token> template(boolean literalBackslashes) {
-        if (text.indexOf('\r') >= 0) {
-            at = text.indexOf('\r');
-            throw here(JinjaException.unsupported("a carriage return in a template"));
-        }
         header();
-        Matcher open = OPEN.matcher(text);
-        while (open.find(at)) {
-            String kind = open.group(1);
-            data(open.start(), open.group(2), !kind.equals("{"));
-            at = open.end();
-            Matcher raw = RAW.matcher(text).region(at, text.length());
-            if (kind.equals("#")) {
-                Matcher end = find(END_COMMENT, "comment");
-                close(end.end(), end.group(1), true);
-            } else if (kind.equals("%") && raw.lookingAt()) {
-                at = raw.end();
-                Matcher end = find(END_RAW, "raw block");
-                data(end.start(), end.group(1), true);
-                close(end.end(), end.group(2), true);
-            } else {
-                tag(kind.equals("%"), open.start(), literalBackslashes && kind.equals("{"));
-            }
-        }
-        data(Math.max(at, text.length() - (text.endsWith("\n") ? 1 : 0)), "", false);
-        add(Token.Kind.END, "", at);
-        return tokens;
-    }
+List<Syntax.Tag> tags = Arrays.stream(Syntax.Tag.values())
+.sorted(Comparator.comparing(tag -> -syntax.start(tag).length())).toList();
+Matcher open = Pattern.compile(
+tags.stream().map(syntax::start).map(Pattern::quote).collect(Collectors.joining("|", "(", ")([-+]?)"))).matcher(text);
+while (open.find(at)) {
+Syntax.Tag tag = tags.stream().filter(t -> syntax.start(t).equals(open.group(1))).findFirst().orElseThrow();
+data(open.start(), open.group(2), tag != Syntax.Tag.VARIABLE);
+at = open.end();
+if (tag == Syntax.Tag.COMMENT) {
+Matcher end = find(endPattern(tag), "comment");
+close(end.end(), end.group(1), true);
+} else if (tag == Syntax.Tag.VARIABLE || !rawBlock()) {
+tag(tag, open.start(), literalBackslashes && tag == Syntax.Tag.VARIABLE);
+}
+}
+boolean dropNewline = text.endsWith("\n") && !syntax.isEnabled("keep_trailing_newline");
+data(Math.max(at, text.length() - (dropNewline ? 1 : 0)), "", false);
+add(Token.Kind.END, "", at);
+return tokens;
+}
 
-    private void header() {
-        if (!text.startsWith(HEADER)) {
-            return;
-        }
-        int end = text.indexOf('\n');
-        if (end < 0) {
-            throw here(JinjaException.syntax("missing newline after the `#jinja2:` header"));
-        }
-        for (String option : text.substring(HEADER.length(), end).split(",", -1)) {
-            Matcher matcher = HEADER_OPTION.matcher(option);
-            if (!matcher.matches()) {
-                throw here(JinjaException.unsupported("the header option `" + option.strip() + "`"));
-            }
-            boolean enabled = matcher.group(2).equals("True");
-            if (matcher.group(1).equals("trim_blocks")) {
-                trimBlocks = enabled;
-            } else {
-                lstripBlocks = enabled;
-            }
-        }
-        at = end + 1;
-    }
+private void header() {
+if (!text.startsWith(Syntax.HEADER)) {
+return;
+}
+int end = text.indexOf('\n');
+if (end < 0) {
+throw here(JinjaException.syntax("missing newline after the `#jinja2:` header"));
+}
+try {
+syntax = syntax.withHeader(text.substring(0, end));
+} catch (JinjaException e) {
+throw e.at(position.span(0, end));
+}
+at = end + 1;
+}
 
-    private Matcher find(Pattern pattern, String what) {
+private Pattern endPattern(Syntax.Tag tag) {
+return Pattern.compile((tag == Syntax.Tag.VARIABLE ? "(-?)" : "([-+]?)") + Pattern.quote(syntax.end(tag)));
+}
+
+/** Reads the rest of a raw block, if the open tag starts one. */
+private boolean rawBlock() {
+String blockStart = Pattern.quote(syntax.start(Syntax.Tag.BLOCK));
+String blockEnd = Pattern.quote(syntax.end(Syntax.Tag.BLOCK));
+Matcher raw = Pattern.compile("\\s*raw\\s*(?:-" + blockEnd + "\\s*|" + blockEnd + ")").matcher(text);
+if (!raw.region(at, text.length()).lookingAt()) {
+return false;
+}
+at = raw.end();
+Matcher end = find(Pattern.compile(blockStart + "([-+]?)\\s*endraw\\s*([-+]?)" + blockEnd), "raw block");
+data(end.start(), end.group(1), true);
+close(end.end(), end.group(2), true);
+return true;
+}
+
+private Matcher find(Pattern pattern, String what) {
         Matcher matcher = pattern.matcher(text);
         if (!matcher.find(at)) {
             throw here(JinjaException.syntax("unclosed " + what));
@@ -107,7 +123,7 @@ final class Lexer {
         String data = text.substring(start, end);
         if (sign.equals("-")) {
             data = Strings.strip(data, Strings::isSpace, false, true);
-        } else if (sign.isEmpty() && block && lstripBlocks) {
+        } else if (sign.isEmpty() && block && syntax.isEnabled("lstrip_blocks")) {
             int line = text.lastIndexOf('\n', end - 1) + 1;
             if (line >= start && text.substring(line, end).chars().allMatch(Strings::isSpace)) {
                 data = text.substring(start, line);
@@ -115,7 +131,7 @@ final class Lexer {
         }
         at = end;
         if (!data.isEmpty()) {
-            add(Token.Kind.DATA, data, start);
+            add(Token.Kind.DATA, data.replace("\n", syntax.newline()), start);
         }
     }
 
@@ -123,25 +139,26 @@ final class Lexer {
         at = end;
         if (sign.equals("-")) {
             skipWhitespace();
-        } else if (sign.isEmpty() && block && trimBlocks && text.startsWith("\n", at)) {
+        } else if (sign.isEmpty() && block && syntax.isEnabled("trim_blocks") && text.startsWith("\n", at)) {
             at++;
         }
     }
 
-    private void tag(boolean block, int start, boolean literalBackslashes) {
+    private void tag(Syntax.Tag tag, int start, boolean literalBackslashes) {
+boolean block = tag == Syntax.Tag.BLOCK;
         add(block ? Token.Kind.STATEMENT : Token.Kind.PRINT, "", start);
-        Matcher end = (block ? END_STATEMENT : END_PRINT).matcher(text);
-        int braces = 0;
+        Matcher end = endPattern(tag).matcher(text);
+        int brackets = 0;
         while (skipWhitespace()) {
-            if (braces == 0 && end.region(at, text.length()).lookingAt()) {
+            if (brackets <= 0 && end.region(at, text.length()).lookingAt()) {
                 add(Token.Kind.CLOSE, "", at);
                 close(end.end(), end.group(1), block);
                 return;
             }
-            braces += text.charAt(at) == '{' ? 1 : text.charAt(at) == '}' ? -1 : 0;
-            word(literalBackslashes);
+            brackets += "([{".indexOf(text.charAt(at)) >= 0 ? 1 : ")]}".indexOf(text.charAt(at)) >= 0 ? -1 : 0;
+word(literalBackslashes);
         }
-        throw JinjaException.syntax("unclosed tag").at(position.span(start, start + 2));
+        throw JinjaException.syntax("unclosed tag").at(position.span(start, start + syntax.start(tag).length()));
     }
 
     private boolean skipWhitespace() {
@@ -174,18 +191,21 @@ final class Lexer {
             if (c == quote) {
                 return out.toString();
             }
-            if (c != '\\' || at == text.length()) {
-                out.append(c);
-                continue;
+            if (c != '\\' || at == text.length()) { out.append(c == '\n' ? syntax.newline() : String.valueOf(c)); continue;
             }
             char escaped = text.charAt(at++);
             int known = "\\'\"ntrabfv".indexOf(escaped);
-            if (literalBackslashes) {
+            Matcher numeric = NUMERIC_ESCAPE.matcher(text).region(at - 1, text.length());
+if (literalBackslashes) {
                 out.append(c).append(escaped);
             } else if (known >= 0) {
                 out.append("\\'\"\n\t\r\007\b\f\013".charAt(known));
-            } else if ("01234567xuUN\n".indexOf(escaped) >= 0 || escaped > 127) {
-                throw here(JinjaException.unsupported("this escape sequence"));
+            } else if (numeric.lookingAt()) {
+boolean octal = Character.isDigit(escaped);
+out.appendCodePoint(Integer.parseInt(numeric.group().substring(octal ? 0 : 1), octal ? 8 : 16));
+at = numeric.end();
+} else if ("xuUN\n".indexOf(escaped) >= 0 || escaped > 127) {
+throw here(JinjaException.unsupported("this escape sequence"));
             } else {
                 out.append(c).append(escaped);
             }

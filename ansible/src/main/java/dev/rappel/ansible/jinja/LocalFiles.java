@@ -1,66 +1,138 @@
 package dev.rappel.ansible.jinja;
 
-import dev.rappel.engine.text.*;
-import dev.rappel.engine.value.*;
-import java.io.IOException;
-import java.nio.file.*;
-import java.util.*;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 import java.util.concurrent.ConcurrentHashMap;
-
-/** Finds, reads and renders files on the controller. It is thread-safe. */
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.Vault;
+import dev.rappel.engine.value.EmbeddedPosition;
+/** Finds, reads and renders files on the controller. It is thread-safe, and reads a file again once it has changed. */
 public final class LocalFiles {
+    static final String VAULT_HEADER = "$ANSIBLE_VAULT;";
+
+    private record Content(FileTime modified, long size, SourceText source) {}
+
+    private record TemplateKey(SourceText source, Syntax syntax, boolean included) {}
+
     private final Vault vault;
-    private final Set<Path> used = ConcurrentHashMap.newKeySet();
+    private final Map<Path, Content> contents = new ConcurrentHashMap<>();
+    private final Map<TemplateKey, JinjaTemplate> templates = new ConcurrentHashMap<>();
 
     public LocalFiles(Vault vault) {
         this.vault = vault;
     }
 
-    /** Searches as Ansible does. The last element of the search path is the playbook directory. */
+    /**
+     * Searches each directory, first in its subdirectory and then directly.
+     *
+     * @param searchPath ends with the playbook's directory
+     */
     public static Optional<Path> find(List<Path> searchPath, String subdirectory, String name) {
-        return searchPath.stream()
-                .flatMap(base -> java.util.stream.Stream.of(base.resolve(subdirectory).resolve(name), base.resolve(name)))
-                .filter(Files::exists)
-                .findFirst();
+        if (name.indexOf('\0') >= 0) {
+            return Optional.empty();
+        }
+        Stream<Path> candidates = name.startsWith("/") || name.startsWith("~")
+                ? Stream.of(Path.of(PathFilters.expandHome(name)).toAbsolutePath().normalize())
+                : searchPath.stream().map(directory -> directory.toAbsolutePath().normalize())
+                        .flatMap(directory -> Stream.of(directory.resolve(subdirectory), directory))
+                        .map(directory -> directory.resolve(name));
+        return candidates.filter(Files::exists).findFirst();
     }
 
     /** Returns the text of a file, as a secret if it is encrypted. */
     public Binding text(Path file, SourceSpan use) {
         try {
-            String text = Files.readString(file);
-            used.add(file);
-            return new Binding.Known(text.startsWith("$ANSIBLE_VAULT;")
-                    ? new Value.Secret(new Value.Text(vault.decryptValue(text).orElseThrow(IOException::new)))
-                    : new Value.Text(text));
-        } catch (IOException e) {
-            return new Binding.Failed(Diagnostic.error(JinjaErrorCode.BAD_VALUE, "cannot read " + file, use));
+            return new Binding.Known(text(file));
+        } catch (JinjaException e) {
+            return new Binding.Failed(e.toDiagnostic(use, false));
         }
     }
 
-    /** Compiles a template file, or reports why it cannot be read or parsed. */
+    /** Compiles a template file with the default delimiters, or reports why it cannot be read or parsed. */
     public Optional<JinjaTemplate> template(Path file, DiagnosticCollector problems) {
-        if (!(text(file, new SourceText(file.toString(), "").all()) instanceof Binding.Known(Value.Text(String text)))) {
-            problems.add(Diagnostic.error(JinjaErrorCode.BAD_VALUE, "cannot read " + file));
+        try {
+            return Optional.of(compile(file, Syntax.DEFAULT, false));
+        } catch (JinjaException e) {
+            problems.add(e.toDiagnostic(new SourceText(file.toString(), "").all(), false));
             return Optional.empty();
         }
-        return JinjaTemplate.compile(JinjaTemplate.Kind.FILE, text, EmbeddedPosition.verbatim(new SourceText(file.toString(), text).all()), problems);
     }
 
-    /** Renders a file as the {@code template} module does. */
+    /**
+     * Renders a file as the {@code template} module does.
+     *
+     * @param options the module's delimiters, {@code trim_blocks}, {@code lstrip_blocks} and {@code newline_sequence};
+     *     also its {@code src} and {@code dest}, for {@code template_path} and {@code template_destpath}
+     */
     public Binding render(Path template, JinjaContext context, SequencedMap<String, Value> options, SourceSpan use) {
-        if (!options.isEmpty()) {
-            return new Binding.Failed(JinjaException.unsupported("`" + options.firstEntry().getKey() + "`").toDiagnostic(use, false));
-        }
-        DiagnosticCollector problems = new DiagnosticCollector();
-        JinjaContext extended = new JinjaContext(name -> {
-            Binding value = context.variables().apply(name);
-            return value instanceof Binding.Undefined && name.equals("ansible_managed") ? new Binding.Known(new Value.Text("Ansible managed")) : value;
-        }, this, context.environment());
-        return template(template, problems).map(compiled -> compiled.evaluate(extended)).orElseGet(() -> new Binding.Failed(problems.sorted().getFirst()));
+        Evaluation evaluation = new Evaluation(context, false);
+        return evaluation.run(() -> TemplateFiles.renderForModule(template, options, evaluation), use, false);
     }
 
     /** Returns the files read so far. */
     public Set<Path> used() {
-        return Set.copyOf(used);
+        return Set.copyOf(contents.keySet());
+    }
+
+    Value text(Path file) {
+        SourceText source = read(file);
+        Value text = new Value.Text(source.text());
+        return source.isDecrypted() ? new Value.Secret(text) : text;
+    }
+
+    JinjaTemplate compile(Path file, Syntax syntax, boolean included) {
+        SourceText source = read(file);
+        return templates.computeIfAbsent(
+                new TemplateKey(source, syntax, included),
+                _ -> new JinjaTemplate(JinjaTemplate.Kind.FILE, source.text(), EmbeddedPosition.verbatim(source.all()), syntax, included));
+    }
+
+    private SourceText read(Path file) {
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            Content cached = contents.get(file);
+            if (cached != null && cached.modified().equals(attributes.lastModifiedTime()) && cached.size() == attributes.size()) {
+                return cached.source();
+            }
+            if (!attributes.isRegularFile()) {
+                throw JinjaException.unreadable(file + " is not a regular file");
+            }
+            if (attributes.size() > Budget.MAX_SIZE) {
+                throw JinjaException.limit(file + " is too large", Budget.MAX_SIZE);
+            }
+            SourceText source = decrypt(file, Files.readString(file));
+            contents.put(file, new Content(attributes.lastModifiedTime(), attributes.size(), source));
+            return source;
+        } catch (NoSuchFileException _) {
+            throw JinjaException.unreadable(file + " does not exist");
+        } catch (CharacterCodingException _) {
+            throw JinjaException.unsupported("reading " + file + ", which is not UTF-8 text,");
+        } catch (IOException e) {
+            throw JinjaException.unreadable("cannot read " + file + ": " + e);
+        }
+    }
+
+    private SourceText decrypt(Path file, String text) {
+        if (!text.startsWith(VAULT_HEADER)) {
+            return new SourceText(file.toString(), text);
+        }
+        return SourceText.decrypted(
+                file.toString(),
+                vault.decryptValue(text).orElseThrow(() -> JinjaException.unreadable(
+                        "cannot decrypt " + file + ": " + vault.valueFailureReason())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.Optional;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -8,8 +9,6 @@ import java.util.Map;
 
 /** Attributes, items and slices. Only the members listed here exist; nothing uses reflection. */
 final class Members {
-    record Loop(List<Object> items, int index) {}
-
     static final class Namespace {
         final Map<Object, Object> attributes;
 
@@ -26,60 +25,63 @@ final class Members {
         if (owner instanceof Py.Undefined) {
             return owner;
         }
-        if (key instanceof Py.Undefined) {
-            return key;
-        }
         String name = Printer.str(Py.key(key));
-        boolean lenient = evaluation.isLenient();
-        Object item = switch (owner) {
-            case Value.MapValue map -> map.fields().get(lenient ? name : key);
-            case Map<?, ?> map -> map.get(key);
-            case Value.ListValue list ->
-                index(list.items(), lenient && name.matches("\\d{1,6}") ? Long.valueOf(name) : key);
-            case List<?> list -> index(list, key);
-            case Namespace namespace -> namespace.attributes.get(key);
-            case Loop loop -> loop(loop, name);
-case Binding.Mapping mapping -> Evaluation.unwrap(mapping.entries().apply(name));
-case Binding.Sequence _ -> index(Py.items(evaluation.read(owner)), key);
-            case Py.View _ -> throw JinjaException.unsupported("indexing a range or a dictionary view");
-            default -> evaluation.read(owner) instanceof String text ? index(Py.items(text), key) : null;
-        };
-        boolean missing = item == null || item instanceof Py.Undefined;
-        if ((missing || (attribute && !lenient)) && Methods.exists(owner, name)) {
-            return (Py.Callable) arguments -> Methods.call(evaluation.read(owner), name, arguments);
-        }
-        return item == null ? new Py.Undefined(name) : item;
-    }
+boolean isMethod = key instanceof String && Methods.exists(owner, name);
+Py.Callable method = arguments -> Methods.call(evaluation.read(owner), name, arguments);
+if (isMethod && attribute && !evaluation.isLenient()) {
+return method;
+}
+Object item = item(owner, evaluation.isLenient() ? lenientKey(owner, key) : key, evaluation);
+return isMethod && item instanceof Py.Undefined ? method : item;
+}
 
-    private static Object index(List<?> items, Object key) {
-        if (key instanceof Long index && index >= -items.size() && index < items.size()) {
-            return items.get(Math.floorMod(index, items.size()));
-        }
-        return new Py.Undefined(Printer.str(key));
-    }
+static Object follow(Object owner, List<Object> keys, Evaluation evaluation) {
+Object value = owner;
+for (Object key : keys) {
+value = find(value, key, false, evaluation);
+}
+return value;
+}
 
-    private static Object loop(Loop loop, String name) {
-        long index = loop.index();
-        long length = loop.items().size();
-        return switch (name) {
-            case "index" -> index + 1;
-            case "index0" -> index;
-            case "revindex" -> length - index;
-            case "revindex0" -> length - index - 1;
-            case "length" -> length;
-            case "first" -> index == 0;
-            case "last" -> index == length - 1;
-            case "previtem" -> index == 0 ? new Py.Undefined(name) : index(loop.items(), index - 1);
-            case "nextitem" -> index(loop.items(), index + 1);
-            default -> throw JinjaException.unsupported("`loop." + name + "`");
-        };
-    }
+/** In connection variables, a number and its text select the same item. */
+private static Object lenientKey(Object owner, Object key) {
+String name = Printer.str(key);
+if (owner instanceof LazyDict dict && dict.origin().isPresent()) {
+return name;
+}
+return owner instanceof List && name.matches("\\d{1,6}") ? Long.valueOf(name) : key;
+}
 
-    static Object slice(Object owner, List<Object> bounds) {
-        if (!(owner instanceof String || owner instanceof List)) {
+private static Object item(Object owner, Object key, Evaluation evaluation) {
+Py.Undefined missing = new Py.Undefined(Printer.str(key));
+Object item = switch (owner) {
+case LazyDict dict -> dict.select(KeyTypes.forLookup(dict, key));
+case Map<?, ?> map -> map.get(KeyTypes.forLookup(map, key));
+case LazyList list -> index(list.size(), key).map(list::select).orElse(missing);
+case Py.Tuple tuple when tuple.names.contains(missing.name()) -> tuple.get(tuple.names.indexOf(missing.name()));
+case List<?> list -> index(list.size(), key).<Object>map(list::get).orElse(missing);
+case Namespace namespace -> namespace.attributes.get(key);
+case Loop loop -> loop.attribute(missing.name());
+default -> evaluation.read(owner) instanceof String text ? item(Py.items(text), key, evaluation) : missing;
+};
+return item == null ? missing : item;
+}
+
+/** Resolves an index that may count from the end. */
+static Optional<Integer> index(int size, Object key) {
+return key instanceof Long index && index >= -size && index < size
+? Optional.of(Math.floorMod(index, size))
+: Optional.empty();
+}
+
+static Object slice(Object owner, List<Object> bounds) {
+        if (owner instanceof Py.Undefined) {
+return owner;
+}
+if (!(owner instanceof String || owner instanceof List)) {
             throw Py.expected("a string or a list", owner);
         }
-        List<Object> items = Py.items(owner);
+        List<?> items = Py.view(owner);
         int step =
                 bounds.size() < 3 || bounds.get(2) == Py.Constant.NONE ? 1 : Math.toIntExact(Py.integer(bounds.get(2)));
         if (step == 0) {
@@ -96,7 +98,10 @@ case Binding.Sequence _ -> index(Py.items(evaluation.read(owner)), key);
         if (owner instanceof String) {
             return Strings.join("", slice);
         }
-        return owner instanceof Py.Tuple ? new Py.Tuple(slice) : slice;
+        if (owner instanceof Py.Range) {
+return new Py.Range(slice);
+}
+return owner instanceof Py.Tuple ? new Py.Tuple(slice) : slice;
     }
 
     private static long bound(Object given, int size, int step, int fallback) {

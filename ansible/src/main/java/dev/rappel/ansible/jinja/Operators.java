@@ -1,5 +1,8 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.Set;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
@@ -7,12 +10,17 @@ import java.util.stream.Stream;
 
 /** Arithmetic, concatenation and comparison. */
 final class Operators {
-    private Operators() {}
+    private static final MathContext EXACT_ENOUGH = new MathContext(120);
+
+private Operators() {}
 
     static boolean compare(String operator, Object first, Object second, Evaluation evaluation) {
         Object left = evaluation.budget().charge(evaluation.read(first));
         Object right = evaluation.budget().charge(evaluation.read(second));
         boolean lenient = evaluation.isLenient();
+if (!lenient && Py.isNumber(left) != Py.isNumber(right)) {
+evaluation.keyTypes().requireCertain(Py.isNumber(left) ? right : left);
+}
         return switch (operator) {
             case "==" -> {
                 if (lenient && (left instanceof Py.Undefined || right instanceof Py.Undefined)) {
@@ -50,27 +58,26 @@ final class Operators {
             if (y.doubleValue() == 0 && List.of("/", "//", "%").contains(operator)) {
                 throw JinjaException.badValue("division by zero");
             }
-            if (x instanceof Long a && y instanceof Long b && !operator.equals("/")) {
-                return integers(operator, a, b);
-            }
+            if (x instanceof Long a && y instanceof Long b && !(operator.equals("**") && b < 0)) {
+return operator.equals("/") ? (Object) divide(a, b) : (Object) integers(operator, a, b);
+}
             return Py.finite(decimals(operator, x.doubleValue(), y.doubleValue()));
         }
         if (operator.equals("+") && left instanceof String a && right instanceof String b) {
             return a + b;
         }
-        if (operator.equals("+")
-                && Py.type(left).equals("list")
-                && Py.type(right).equals("list")) {
-            return Py.list(Stream.concat(Py.items(left).stream(), Py.items(right).stream()));
-        }
-        if (operator.equals("*") && left instanceof Long) {
-            return repeat(right, Py.integer(left));
-        }
-        if (operator.equals("*") && right instanceof Long count) {
+        if (operator.equals("+") && Set.of("list", "tuple").contains(Py.type(left)) && Py.type(left).equals(Py.type(right))) {
+List<Object> items = Py.list(Stream.concat(Py.view(left).stream(), Py.view(right).stream()));
+return left instanceof Py.Tuple ? new Py.Tuple(items) : items;
+}
+if (operator.equals("*") && left instanceof Long count) {
+return repeat(right, count);
+}
+if (operator.equals("*") && right instanceof Long count) {
             return repeat(left, count);
         }
         if (operator.equals("%") && left instanceof String format) {
-            return Strings.format(format, right instanceof Py.Tuple tuple ? tuple : List.of(right));
+            return Formats.percent(format, right);
         }
         throw JinjaException.badValue("cannot apply `" + operator + "` to " + Py.type(left) + " and " + Py.type(right));
     }
@@ -96,8 +103,8 @@ final class Operators {
             case "//" -> Math.floorDivExact(a, b);
             case "%" -> Math.floorMod(a, b);
             default -> {
-                if (b < 0 || b > Long.SIZE) {
-                    throw JinjaException.unsupported("an exponent outside 0 to 64");
+                if (b > Long.SIZE) {
+throw JinjaException.overflow();
                 }
                 yield BigInteger.valueOf(a).pow((int) b).longValueExact();
             }
@@ -114,7 +121,24 @@ final class Operators {
             case "/" -> a / b;
             case "//" -> Math.copySign(Math.rint((a - remainder) / b - (adjust ? 1 : 0)), a / b);
             case "%" -> Math.copySign(adjust ? remainder + b : remainder, b);
-            default -> throw JinjaException.unsupported("`**` with floats");
+            default -> power(a, b);
         };
     }
+
+/** Rounds once, as Python does; converting the operands first would round them too. */
+private static double divide(long a, long b) {
+double quotient = BigDecimal.valueOf(a).divide(BigDecimal.valueOf(b), EXACT_ENOUGH).doubleValue();
+return Math.copySign(quotient, (double) a / b);
+}
+
+/** Computes only the powers that can be rounded correctly, because math libraries differ in the last digit. */
+static double power(double base, double exponent) {
+if (exponent == 0.5 && base >= 0) {
+return Math.sqrt(base);
+}
+if (exponent != Math.rint(exponent) || Math.abs(exponent) > 999 || (base == 0 && exponent < 0)) {
+throw JinjaException.unsupported("this exponent");
+}
+return Py.finite(Py.exact(base).pow((int) exponent, EXACT_ENOUGH).doubleValue());
+}
 }

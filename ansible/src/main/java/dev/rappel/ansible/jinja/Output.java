@@ -1,16 +1,17 @@
 package dev.rappel.ansible.jinja;
 
-import dev.rappel.engine.value.Value;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
 /** Collects output. As in Ansible, a single item keeps its type and several are concatenated. */
 final class Output {
+    private record Item(Object value, SourceSpan span) {}
+
     private final Evaluation evaluation;
-    private final StringBuilder text = new StringBuilder();
-    private Object first = Py.Constant.NONE;
-    private int count;
+    private final List<Item> items = new ArrayList<>();
 
     private Output(Evaluation evaluation) {
         this.evaluation = evaluation;
@@ -19,51 +20,56 @@ final class Output {
     static Object capture(StatementParser.Statement block, Scope scope) {
         Output output = new Output(scope.evaluation());
         block.execute(scope, output);
-        return output.count > 1 ? output.text.toString() : output.first;
+        return switch (output.items.size()) {
+            case 0 -> Py.Constant.NONE;
+            case 1 -> output.items.getFirst().value();
+            default -> output.concatenate();
+        };
     }
 
-    void add(Object value) {
-        if (isNone(value, evaluation)) {
-            return;
+    void add(Object value, SourceSpan span) {
+        if (value instanceof Py.Undefined undefined) {
+            throw JinjaException.of(undefined).at(span);
         }
-        if (!value.equals(Py.NO_ELSE)) {
-            Py.defined(value);
+        if (value != Py.Constant.NONE && !(evaluation.reveal(value) instanceof Value.Nothing)) {
+            items.add(new Item(evaluation.share(value), span));
+            Budget.checkSize(items.size());
         }
-        if (++count == 1) {
-            first = isMutable(value) ? snapshot(value) : value;
-            return;
+    }
+
+    private String concatenate() {
+        StringBuilder text = new StringBuilder();
+        for (Item item : items) {
+            try {
+                text.append(item.value() == Py.Constant.OMIT ? "" : print(item.value(), evaluation));
+                Budget.checkSize(text.length());
+            } catch (JinjaException e) {
+                throw e.at(item.span());
+            }
         }
-        if (count == 2) {
-            text.append(print(first, evaluation));
-        }
-        String printed = print(value, evaluation);
-        evaluation.budget().spend(printed.length());
-        Budget.checkSize((double) text.length() + printed.length());
-        text.append(printed);
+        evaluation.budget().spend(text.length());
+        return text.toString();
     }
 
     static String print(Object value, Evaluation evaluation) {
-        if (value.equals(Py.NO_ELSE) || isNone(value, evaluation)) {
-            return "";
-        }
-        return evaluation.print(isMutable(value) ? snapshot(value) : value);
+        return evaluation.print(normalize(evaluation.reveal(value), evaluation));
     }
 
-    private static boolean isNone(Object value, Evaluation evaluation) {
-        return value == Py.Constant.NONE || evaluation.reveal(value) instanceof Value.Nothing;
-    }
-
-    private static boolean isMutable(Object value) {
-        return value instanceof List || value instanceof Map || value instanceof Py.View;
-    }
-
-    /** Copies a container, turning tuples and views into lists as Ansible does for output. */
-    private static Object snapshot(Object value) {
+    /** Drops omitted elements and turns tuples into lists, as Ansible does for output. */
+    private static Object normalize(Object value, Evaluation evaluation) {
+        evaluation.budget().spend(1);
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> copy = new LinkedHashMap<>();
-            map.forEach((key, field) -> copy.put(key, snapshot(field)));
+            map.forEach((key, field) -> {
+                if (field != Py.Constant.OMIT) {
+                    copy.put(evaluation.keyTypes().requireCertain(key), normalize(field, evaluation));
+                }
+            });
             return copy;
         }
-        return isMutable(value) ? Py.items(value).stream().map(Output::snapshot).toList() : value;
+        if (value instanceof List<?> list && !(value instanceof Py.Range)) {
+            return Py.list(list.stream().filter(item -> item != Py.Constant.OMIT).map(item -> normalize(item, evaluation)));
+        }
+        return value;
     }
 }

@@ -1,11 +1,9 @@
 package dev.rappel.ansible.jinja;
 
-import dev.rappel.engine.value.NameBindings;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-
+import java.util.HashMap;
+import java.util.Optional;
 /** Finds filters and tests by name, and decides how they treat undefined input. */
 final class Plugins {
     @FunctionalInterface
@@ -13,6 +11,7 @@ final class Plugins {
         Object apply(Object input, Arguments arguments);
     }
 
+    private static final Set<String> READ_AS_WRITTEN = Set.of("string", "lower", "upper", "trim");
     private static final Map<String, Plugin> FILTERS = new HashMap<>();
     private static final Map<String, Plugin> TESTS = new HashMap<>();
 
@@ -20,66 +19,81 @@ final class Plugins {
         ScalarFilters.register(FILTERS);
         TextFilters.register(FILTERS);
         ListFilters.register(FILTERS);
+        SetFilters.register(FILTERS);
         DictFilters.register(FILTERS);
+        EncodingFilters.register(FILTERS);
+        JsonFilters.register(FILTERS);
+        YamlFilters.register(FILTERS);
+        UrlFilters.register(FILTERS);
+        SizeFilters.register(FILTERS);
+        RandomFilters.register(FILTERS);
+        PathFilters.register(FILTERS, TESTS);
+        AddressFilters.register(FILTERS);
         Regexes.register(FILTERS, TESTS);
+        Versions.register(FILTERS, TESTS);
         ValueTests.register(TESTS);
     }
 
     private Plugins() {}
 
     static String shortName(String name) {
-        return name.replaceFirst("^ansible\\.builtin\\.", "");
+        return name.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
     }
 
-    static Plugin filter(String qualifiedName) {
-        String name = shortName(qualifiedName);
-        if (name.equals("default") || name.equals("d")) {
-            return (input, arguments) -> {
-                Object fallback = arguments.optional("default_value").orElse("");
-                boolean replaceFalse = arguments.flag("boolean");
-                return arguments.finish(
-                        input instanceof Py.Undefined
-                                        || (replaceFalse
-                                                && !arguments.evaluation().isTrue(input))
-                                ? fallback
-                                : input);
-            };
-        }
-        Plugin filter = find(FILTERS, "filter", name);
-        boolean acceptsUndefinedItems = Set.of("map", "select", "reject").contains(name);
-        boolean readsAsWritten = Set.of("string", "lower", "upper", "trim").contains(name);
+    static Optional<Plugin> findFilter(String qualifiedName) {
+String name = shortName(qualifiedName);
+Optional<Plugin> found = switch (name) {
+case "default", "d" -> Optional.of(Plugins::applyDefault);
+case "mandatory" -> Optional.of(Plugins::requireDefined);
+default -> Optional.ofNullable(FILTERS.get(name)).map(filter -> onDefinedInput(filter, READ_AS_WRITTEN.contains(name)));
+};
+return found.map(filter -> (input, arguments) -> arguments.invoke(_ -> {
+Object result = filter.apply(input, arguments);
+return result instanceof Py.Range ? Py.items(result) : result;
+}));
+}
+
+static Optional<Plugin> findTest(String qualifiedName) {
+String name = shortName(qualifiedName);
+Optional<Plugin> found = switch (name) {
+case "defined" -> Optional.of((input, _) -> isDefined(input));
+case "undefined" -> Optional.of((input, _) -> !isDefined(input));
+default -> Optional.ofNullable(TESTS.get(name)).map(test -> (input, arguments) -> test.apply(arguments.read(input), arguments));
+};
+return found.map(test -> (input, arguments) -> arguments.invoke(_ -> test.apply(input, arguments)));
+}
+
+private static boolean isDefined(Object value) {
+        return !(value instanceof Py.Undefined) && value != Py.Constant.NO_ELSE;
+    }
+
+    private static Plugin onDefinedInput(Plugin filter, boolean asWritten) {
         return (input, arguments) -> {
-            if (input instanceof Py.Undefined && !name.equals("mandatory")) {
+            if (input instanceof Py.Undefined) {
+                arguments.discard();
                 return input;
             }
             Evaluation evaluation = arguments.evaluation();
-            Object value = evaluation
-                    .budget()
-                    .charge(evaluation.isLenient() && readsAsWritten ? evaluation.print(input) : arguments.read(input));
-            if (value instanceof List<?> items && !acceptsUndefinedItems) {
-                items.forEach(Py::defined);
-            }
-            return arguments.finish(filter.apply(value, arguments));
+            Object value = evaluation.isLenient() && asWritten ? evaluation.print(input) : arguments.read(input);
+            return filter.apply(evaluation.budget().charge(evaluation.share(value)), arguments);
         };
     }
 
-    static Plugin test(String qualifiedName) {
-        String name = shortName(qualifiedName);
-        if (name.equals("defined") || name.equals("undefined")) {
-            return (input, arguments) -> arguments.finish((input instanceof Py.Undefined) == name.equals("undefined"));
+    private static Object applyDefault(Object input, Arguments arguments) {
+        Object fallback = arguments.optional("default_value").orElse("");
+        if (!(arguments.get("boolean", false) instanceof Boolean replaceFalse)) {
+            throw JinjaException.badValue("the second argument of `default` must be a boolean");
         }
-        Plugin test = find(TESTS, "test", name);
-        return (input, arguments) -> {
-            Object value = arguments.read(input);
-            return arguments.finish(test.apply(value, arguments));
-        };
+        return input instanceof Py.Undefined || (replaceFalse && !arguments.evaluation().isTrue(input)) ? fallback : input;
     }
 
-    private static Plugin find(Map<String, Plugin> plugins, String kind, String name) {
-        Plugin plugin = plugins.get(name);
-        if (plugin == null) {
-            throw JinjaException.unsupported("the " + kind + " `" + name + "`");
+    private static Object requireDefined(Object input, Arguments arguments) {
+        Object message = arguments.get("msg", Py.Constant.NONE);
+        if (input instanceof Py.Undefined(String name)) {
+            throw JinjaException.badValue(
+                    message == Py.Constant.NONE ? "the mandatory variable `" + name + "` is undefined" : Printer.str(message));
         }
-        return plugin;
+        return input;
     }
+
 }

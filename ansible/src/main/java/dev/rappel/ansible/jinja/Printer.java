@@ -7,22 +7,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Python's {@code str}, {@code repr} and {@code json.dumps}. */
+/** Python's {@code str} and {@code repr}. */
 final class Printer {
     private Printer() {}
 
     static String str(Object value) {
-        return value instanceof String text ? text : repr(value);
+        if (value == Py.Constant.NO_ELSE) {
+return "";
+}
+return value instanceof String text ? text : repr(value);
     }
 
-    private static String repr(Object value) {
+    static String repr(Object value) {
         return switch (Py.defined(value)) {
             case String text -> quote(text);
             case Boolean truth -> truth ? "True" : "False";
             case Long number -> number.toString();
             case Double number -> decimal(number);
             case Py.Constant constant when constant == Py.Constant.NONE -> "None";
-            case Py.Tuple tuple ->
+            case Py.Range _ -> throw JinjaException.unsupported("printing a range");
+case Py.Tuple tuple ->
                 tuple.stream()
                         .map(Printer::repr)
                         .collect(Collectors.joining(", ", "(", tuple.size() == 1 ? ",)" : ")"));
@@ -78,62 +82,4 @@ final class Printer {
         };
     }
 
-    /** Prints JSON, on one line if the indent is negative. */
-    static String json(Object value, long indent, boolean sorted, int depth) {
-        Budget.checkSize((double) indent * Budget.MAX_DEPTH * 1000);
-        return switch (value) {
-            case String text -> jsonString(text);
-            case Boolean truth -> truth.toString();
-            case Py.Constant constant when constant == Py.Constant.NONE -> "null";
-            case List<?> list ->
-                enclose(
-                        "[",
-                        list.stream()
-                                .map(item -> json(item, indent, sorted, depth + 1))
-                                .toList(),
-                        "]",
-                        indent,
-                        depth);
-            case Map<?, ?> map -> {
-                List<Object> keys = Py.items(map);
-                if (sorted) {
-                    keys.sort(Py::compare);
-                }
-                yield enclose(
-                        "{",
-                        keys.stream()
-                                .map(key -> jsonString(Py.string(key)) + ": "
-                                        + json(Objects.requireNonNull(map.get(key)), indent, sorted, depth + 1))
-                                .toList(),
-                        "}",
-                        indent,
-                        depth);
-            }
-            default -> repr(value);
-        };
-    }
-
-    private static String enclose(String open, List<String> items, String close, long indent, int depth) {
-        if (indent < 0 || items.isEmpty()) {
-            return open + String.join(", ", items) + close;
-        }
-        String outer = "\n" + " ".repeat((int) indent * depth);
-        String inner = outer + " ".repeat((int) indent);
-        Budget.checkSize(items.stream()
-                .mapToDouble(item -> item.length() + inner.length())
-                .sum());
-        return open + inner + String.join("," + inner, items) + outer + close;
-    }
-
-    private static String jsonString(String text) {
-        StringBuilder out = new StringBuilder("\"");
-        text.chars().forEach(c -> {
-            int escape = "\"\\\n\r\t\b\f".indexOf(c);
-            out.append(
-                    escape >= 0
-                            ? "\\" + "\"\\nrtbf".charAt(escape)
-                            : c < ' ' || c > '~' ? "\\u%04x".formatted(c) : Character.toString(c));
-        });
-        return out.append('"').toString();
-    }
 }

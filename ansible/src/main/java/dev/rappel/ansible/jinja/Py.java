@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -14,67 +16,83 @@ import java.util.stream.Stream;
 /** Python's data model over String, Long, Double, Boolean, List, Map and the types declared here. */
 final class Py {
     enum Constant {
-        NONE,
-        OMIT
-    }
+NONE,
+OMIT,
+/** The result of a false inline {@code if} without {@code else}, which is false and prints as nothing. */
+NO_ELSE
+}
 
-    record Undefined(String name, boolean missingElse) {
-        Undefined(String name) {
-            this(name, false);
-        }
-    }
+record Undefined(String name) {}
 
-    /** A range or a dictionary view, which is iterable but is not a list. */
-    record View(List<Object> items) {}
-
-    @FunctionalInterface
+@FunctionalInterface
     interface Callable {
         Object call(Arguments arguments);
     }
 
-    static final class Tuple extends AbstractList<Object> {
-        private final List<Object> items;
+    /** An immutable sequence that is not equal to a list. */
+abstract static sealed class Frozen extends AbstractList<Object> permits Tuple, Range {
+private final List<Object> items;
 
-        Tuple(List<Object> items) {
-            this.items = items;
-        }
+Frozen(List<Object> items) {
+this.items = items;
+}
 
-        @Override
-        public Object get(int index) {
-            return items.get(index);
-        }
+@Override
+public Object get(int index) {
+return items.get(index);
+}
 
-        @Override
-        public int size() {
-            return items.size();
-        }
-    }
+@Override
+public int size() {
+return items.size();
+}
+}
 
-    /** The result of a false inline {@code if} without {@code else}. */
-    static final Object NO_ELSE = new Undefined("else", true);
+static final class Tuple extends Frozen {
+/** The attribute names of the items, if this is a named tuple. */
+final List<String> names;
 
-    private Py() {}
+Tuple(List<Object> items) {
+this(items, List.of());
+}
 
-    static Object defined(Object value) {
-        if (value.equals(NO_ELSE)) {
-            throw new JinjaException(JinjaErrorCode.UNDEFINED, "the inline `if` is false and has no `else`");
-        }
-        if (value instanceof Undefined(String name, boolean _)) {
-            throw new JinjaException(JinjaErrorCode.UNDEFINED, "`" + name + "` is undefined");
-        }
-        return value;
-    }
+Tuple(List<Object> items, List<String> names) {
+super(items);
+this.names = names;
+}
+}
 
-    static String type(Object value) {
+static final class Range extends Frozen {
+Range(List<Object> items) {
+super(items);
+}
+}
+
+private Py() {}
+
+static Object defined(Object value) {
+if (value instanceof Undefined undefined) {
+throw JinjaException.of(undefined);
+}
+return value;
+}
+
+static Object orNone(@Nullable Object value) {
+return value == null ? Constant.NONE : value;
+}
+
+static String type(Object value) {
         return switch (defined(value)) {
             case String _ -> "str";
             case Long _ -> "int";
             case Double _ -> "float";
             case Boolean _ -> "bool";
             case Tuple _ -> "tuple";
+case Range _ -> "range";
             case List<?> _ -> "list";
             case Map<?, ?> _ -> "dict";
-            case Constant constant -> constant == Constant.NONE ? "NoneType" : "omit";
+            case Constant constant when constant == Constant.NONE -> "NoneType";
+case Constant constant when constant == Constant.OMIT -> "omit";
             default -> "an object";
         };
     }
@@ -83,13 +101,14 @@ final class Py {
         return JinjaException.badValue("expected " + what + ", got " + type(value));
     }
 
-    static boolean isTrue(Object value) {
-        return switch (value) {
+    static boolean isTrue(Object value) { return switch (defined(value)) {
             case Boolean truth -> truth;
             case Number number -> number.doubleValue() != 0;
             case String text -> !text.isEmpty();
             case Constant constant -> constant == Constant.OMIT;
-            default -> !items(value).isEmpty();
+            case List<?> list -> !list.isEmpty();
+case Map<?, ?> map -> !map.isEmpty();
+default -> true;
         };
     }
 
@@ -141,14 +160,52 @@ final class Py {
     static List<Object> items(Object value) {
         return switch (value) {
             case List<?> list -> new ArrayList<>(list);
-            case View view -> new ArrayList<>(view.items());
+            
             case Map<?, ?> map -> new ArrayList<>(map.keySet());
             case String text -> list(text.codePoints().mapToObj(Character::toString));
             default -> throw expected("an iterable", value);
         };
     }
 
-    static List<Object> pairs(Object value) {
+    /** Returns a view of the items of an iterable, which are evaluated on access and may be undefined. */
+static List<?> view(Object value) {
+if (value instanceof LazyList lazy) {
+return new AbstractList<>() {
+@Override
+public Object get(int index) {
+return lazy.peek(index);
+}
+
+@Override
+public int size() {
+return lazy.size();
+}
+};
+}
+return value instanceof List<?> list ? list : items(value);
+}
+
+static int length(Object value) {
+return value instanceof Map<?, ?> map ? map.size() : view(value).size();
+}
+
+/** Returns a dictionary's entry without evaluating the others. */
+static Optional<Object> entry(Object dict, Object key) {
+if (dict instanceof Map<?, ?> map) {
+return Optional.ofNullable(map.get(KeyTypes.forLookup(map, key)));
+}
+throw expected("a dictionary", dict);
+}
+
+static List<Object> pair(Object value) {
+List<Object> pair = items(value);
+if (pair.size() != 2) {
+throw expected("a pair", value);
+}
+return pair;
+}
+
+static List<Object> pairs(Object value) {
         return list(dict(value).entrySet().stream().map(entry -> new Tuple(List.of(entry.getKey(), entry.getValue()))));
     }
 
@@ -157,10 +214,9 @@ final class Py {
     }
 
     static boolean areEqual(Object left, Object right) {
-        if (defined(left) instanceof View || defined(right) instanceof View) {
-            throw JinjaException.unsupported("comparing a range or a dictionary view");
-        }
-        if (isNumber(left) && isNumber(right)) {
+        defined(left);
+defined(right);
+if (isNumber(left) && isNumber(right)) {
             return compare(left, right) == 0;
         }
         if (left instanceof List<?> a && right instanceof List<?> b) {
@@ -210,8 +266,8 @@ final class Py {
         defined(item);
         return switch (container) {
             case String text -> text.contains(string(item));
-            case Map<?, ?> map -> map.containsKey(key(item));
-            default -> items(container).stream().anyMatch(other -> areEqual(other, item));
+            case Map<?, ?> map -> map.containsKey(KeyTypes.forLookup(map, item));
+            default -> view(container).stream().anyMatch(other -> areEqual(other, item));
         };
     }
 }

@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.LinkedHashMap;
+import java.util.function.UnaryOperator;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,17 +20,22 @@ final class StatementParser {
         void execute(Scope scope, Output output);
     }
 
-    private final boolean hasHeader;
-    private final Tokens tokens;
-    private final ExpressionParser expressions;
+    /** The local variable for the output of a filtered body; templates cannot spell it. */
+private static final String CAPTURED = "<body>";
 
-    StatementParser(Tokens tokens, ExpressionParser expressions, boolean hasHeader) {
-        this.hasHeader = hasHeader;
-        this.tokens = tokens;
-        this.expressions = expressions;
-    }
+private final Tokens tokens;
+private final References references;
+private final ExpressionParser expressions;
+private final IncludeParser includes;
 
-    Statement template() {
+StatementParser(Tokens tokens, References references, Syntax syntax) {
+this.tokens = tokens;
+this.references = references;
+expressions = new ExpressionParser(tokens, references, false);
+includes = new IncludeParser(tokens, references, expressions, syntax);
+}
+
+Statement template() {
         return block();
     }
 
@@ -47,7 +54,7 @@ final class StatementParser {
                 break;
             }
             Statement statement = switch (token.kind()) {
-                case DATA -> (_, output) -> output.add(token.text());
+                case DATA -> (_, output) -> output.add(token.text(), token.span());
                 case PRINT -> print();
                 default -> tokens.nested(this::statement);
             };
@@ -65,23 +72,16 @@ final class StatementParser {
     private Statement print() {
         Expr value = expressions.tuple(true);
         close();
-        return (scope, output) -> {
-            Object result = value.select(scope);
-            try {
-                output.add(result);
-            } catch (JinjaException e) {
-                throw e.at(value.span());
-            }
-        };
-    }
+        return (scope, output) -> output.add(value.select(scope), value.span());
+}
 
-    private void close() {
+private void close() {
         tokens.expect(Token.Kind.CLOSE);
     }
 
     private Statement body(List<String> locals, String... ends) {
         close();
-        return expressions.scoped(locals, () -> block(ends));
+        return references.scoped(locals, () -> block(ends));
     }
 
     private Statement statement() {
@@ -92,16 +92,82 @@ final class StatementParser {
             case "for" -> loop();
             case "set" -> assignment();
             case "macro" -> macro();
-            case "include" -> include();
-            default ->
-                throw JinjaException.unsupported("`{% " + name + " %}` at this position")
-                        .at(span);
-        };
+            case "with" -> with();
+case "filter" -> filterBlock(span);
+case "block" -> namedBlock();
+case "include" -> includes.include();
+case "import" -> includes.importModule();
+case "from" -> includes.importNames();
+case "call", "autoescape", "trans" -> unsupported(name, span, true);
+case "extends", "do", "break", "continue", "print", "debug" -> unsupported(name, span, false);
+default -> throw JinjaException.syntax("unexpected `{% " + name + " %}`").at(span);
+};
         close();
         return statement;
     }
 
-    private Statement conditional() {
+    private Statement unsupported(String name, SourceSpan span, boolean hasBody) {
+Expr refusal = references.refuse("`{% " + name + " %}`", span);
+while (tokens.peek().kind() != Token.Kind.CLOSE) {
+tokens.next();
+}
+if (hasBody) {
+enclosed(List.of(), "end" + name);
+}
+return (scope, _) -> refusal.select(scope);
+}
+
+/** Parses a body and the name of the tag that ends it. */
+private Statement enclosed(List<String> locals, String end) {
+Statement body = body(locals, end);
+tokens.expect(end);
+return body;
+}
+
+private Statement with() {
+Map<String, Expr> values = new LinkedHashMap<>();
+while (tokens.peek().kind() != Token.Kind.CLOSE) {
+if (!values.isEmpty()) {
+tokens.expect(",");
+}
+String name = tokens.expect(Token.Kind.NAME);
+tokens.expect("=");
+values.put(name, expressions.expression());
+}
+Statement body = enclosed(List.copyOf(values.keySet()), "endwith");
+return (scope, output) -> {
+Scope inner = scope.child();
+values.forEach((name, value) -> inner.locals().put(name, value.select(scope)));
+body.execute(inner, output);
+};
+}
+
+private Statement filterBlock(SourceSpan span) {
+Expr value = captured(input -> expressions.filters(expressions.filter(input)), "endfilter");
+return (scope, output) -> output.add(value.select(scope), span);
+}
+
+/** Parses filters and then the body whose output they are applied to. */
+private Expr captured(UnaryOperator<Expr> filters, String end) {
+Expr filtered = filters.apply(new Expr(tokens.peek().span(), scope -> scope.find(CAPTURED)));
+Statement body = enclosed(List.of(), end);
+return new Expr(filtered.span(), scope -> {
+Scope inner = scope.child();
+inner.locals().put(CAPTURED, Output.capture(body, inner));
+return filtered.select(inner);
+});
+}
+
+/** Without {@code extends}, a block runs in place. It sees the variables of loops only if it is scoped. */
+private Statement namedBlock() {
+String name = tokens.expect(Token.Kind.NAME);
+boolean scoped = tokens.accept("scoped");
+Statement body = enclosed(List.of(), "endblock");
+tokens.accept(name);
+return (scope, output) -> body.execute((scoped ? scope : scope.top()).child(), output);
+}
+
+private Statement conditional() {
         List<Map.Entry<Expr, Statement>> branches = new ArrayList<>();
         do {
             branches.add(Map.entry(expressions.tuple(false), body(List.of(), "elif", "else", "endif")));
@@ -153,29 +219,22 @@ final class StatementParser {
         tokens.expect("in");
         Expr source = expressions.tuple(false);
         Optional<Expr> filter = tokens.accept("if")
-                ? Optional.of(expressions.scoped(names, expressions::expression))
+                ? Optional.of(references.scoped(names, expressions::expression))
                 : Optional.empty();
         Statement body = body(Stream.concat(names.stream(), Stream.of("loop")).toList(), "else", "endfor");
         Statement otherwise = otherwise("endfor");
         return (scope, output) -> {
-            Object iterable = source.defined(scope);
-            List<Object> items = Py.items(iterable);
-            Predicate<Object> selected =
-                    item -> filter.isEmpty() || filter.get().test(bind(scope.child(), names, item));
-            List<Object> kept = items.stream().filter(selected).toList();
-            for (int i = 0; i < kept.size(); i++) {
-                scope.evaluation().budget().iterate();
-                Scope iteration = bind(scope.child(), names, kept.get(i));
-                iteration.locals().put("loop", new Members.Loop(kept, i));
-                body.execute(iteration, output);
-            }
-            // Jinja filters and iterates lazily, so it would have seen such changes.
-            boolean resized = iterable instanceof List<?> list && list.size() != items.size();
-            if (resized || !items.stream().filter(selected).toList().equals(kept)) {
-                throw JinjaException.unsupported("changing the items or the condition of a running loop");
-            }
-            if (kept.isEmpty()) {
-                otherwise.execute(scope.child(), output);
+            Loop loop = new Loop(Py.view(source.defined(scope)), item -> {
+scope.evaluation().budget().iterate();
+return filter.isEmpty() || filter.get().test(bind(scope.child(), names, item));
+});
+while (loop.advance()) {
+Scope iteration = bind(scope.child(), names, loop.current());
+iteration.locals().put("loop", loop);
+body.execute(iteration, output);
+}
+if (loop.isEmpty()) {
+otherwise.execute(scope.child(), output);
             }
         };
     }
@@ -185,19 +244,12 @@ final class StatementParser {
             return attributeAssignment();
         }
         List<String> names = targets();
-        Function<Scope, Object> value;
-        if (tokens.accept("=")) {
-            value = expressions.tuple(true)::select;
-        } else {
-            Statement body = body(List.of(), "endset");
-            tokens.expect("endset");
-            value = scope -> Output.capture(body, scope.child());
-        }
-        expressions.declare(names);
-        return (scope, _) -> bind(scope, names, value.apply(scope));
-    }
+        Expr value = tokens.accept("=") ? expressions.tuple(true) : captured(expressions::filters, "endset");
+references.declare(names);
+return (scope, _) -> bind(scope, names, value.select(scope));
+}
 
-    private Statement attributeAssignment() {
+private Statement attributeAssignment() {
         String name = tokens.expect(Token.Kind.NAME);
         tokens.expect(".");
         String attribute = tokens.expect(Token.Kind.NAME);
@@ -213,7 +265,7 @@ final class StatementParser {
 
     private Statement macro() {
         String name = tokens.expect(Token.Kind.NAME);
-        expressions.declare(List.of(name));
+        references.declare(List.of(name));
         List<String> parameters = new ArrayList<>();
         Map<String, Expr> defaults = new HashMap<>();
         tokens.expect("(");
@@ -223,37 +275,7 @@ final class StatementParser {
                 defaults.put(parameters.getLast(), expressions.expression());
             }
         });
-        Statement body = body(parameters, "endmacro");
-        tokens.expect("endmacro");
-        return (scope, _) -> scope.locals().put(name, (Py.Callable) arguments -> scope.evaluation()
-                .call(() -> {
-                    Scope call = scope.child();
-                    for (String parameter : parameters) {
-                        Expr fallback = defaults.get(parameter);
-                        call.locals()
-                                .put(
-                                        parameter,
-                                        arguments
-                                                .optional(parameter)
-                                                .orElseGet(() -> fallback == null
-                                                        ? new Py.Undefined(parameter)
-                                                        : fallback.select(call)));
-                    }
-                    return Output.capture(body, call);
-                }));
-    }
-
-    private Statement include() {
-        // Ansible would apply the header to the included template, which is compiled separately.
-        if (hasHeader) {
-            throw JinjaException.unsupported("`include` below a `#jinja2:` header")
-                    .at(tokens.peek().span());
-        }
-        Expr name = expressions.expression();
-        return (scope, output) -> {
-            String file = Py.string(name.defined(scope));
-throw JinjaException.unsupported("including `" + file + "`");
-            
-        };
-    }
+Statement body = enclosed(parameters, "endmacro");
+return (scope, _) -> scope.locals().put(name, new Macro(parameters, defaults, body, scope));
+}
 }

@@ -10,12 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Python's string methods and {@code %} formatting. */
+/** Python's string  methods. */
 final class Strings {
-    private static final Pattern CONVERSION =
-            Pattern.compile("%([-0]?)(\\d{0,3})(?:\\.(\\d{1,2}))?(.?)", Pattern.DOTALL);
+    private static final Pattern LETTERS = Pattern.compile("[\\p{Lu}\\p{Ll}\\p{Lt}]+");
 
-    private Strings() {}
+private Strings() {}
 
     static boolean isSpace(int c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0x85;
@@ -49,14 +48,24 @@ final class Strings {
             case "replace" ->
                 replace(
                         text,
-                        Printer.str(arguments.get("old")),
-                        Printer.str(arguments.get("new")),
+                        arguments.string("old"), arguments.string("new"),
                         arguments.integer("count", -1));
-            case "find" -> {
-                int index = text.indexOf(arguments.string("sub"));
-                yield index < 0 ? -1L : (long) text.codePointCount(0, index);
-            }
-            case "partition" -> {
+            case "find" -> position(text, text.indexOf(arguments.string("sub")));
+case "rfind" -> position(text, text.lastIndexOf(arguments.string("sub")));
+case "count" -> split(text, arguments.string("sub"), -1).size() - 1L;
+case "rsplit" -> {
+Object separator = arguments.get("sep", Py.Constant.NONE);
+List<Object> parts = split(reverse(text), separator instanceof String given ? reverse(given) : separator, arguments.integer("maxsplit", -1));
+yield Py.list(parts.reversed().stream().map(part -> reverse(Py.string(part))));
+}
+case "capitalize" -> capitalize(text);
+case "title" -> capitalizeEach(text, LETTERS);
+case "isdigit" -> !text.isEmpty() && text.codePoints().allMatch(Character::isDigit);
+case "format" -> Formats.braces(text, arguments.rest(), arguments.keywords());
+case "zfill" -> Formats.zeroFill(text, Py.integer(arguments.get("width")));
+case "removeprefix" -> text.replaceFirst("\\A" + Pattern.quote(arguments.string("prefix")), "");
+case "removesuffix" -> text.replaceFirst(Pattern.quote(arguments.string("suffix")) + "\\z", "");
+case "partition" -> {
                 String separator = arguments.string("sep");
                 List<Object> parts = split(text, separator, 1);
                 yield new Py.Tuple(
@@ -68,7 +77,24 @@ final class Strings {
         };
     }
 
-    private static String replace(String text, String old, String replacement, long count) {
+    private static long position(String text, int index) {
+return index < 0 ? -1 : text.codePointCount(0, index);
+}
+
+private static String reverse(String text) {
+return new StringBuilder(text).reverse().toString();
+}
+
+private static String capitalize(String text) {
+int split = text.isEmpty() ? 0 : Character.charCount(text.codePointAt(0));
+return text.substring(0, split).toUpperCase(Locale.ROOT) + text.substring(split).toLowerCase(Locale.ROOT);
+}
+
+static String capitalizeEach(String text, Pattern word) {
+return word.matcher(text).replaceAll(match -> Matcher.quoteReplacement(capitalize(match.group())));
+}
+
+static String replace(String text, String old, String replacement, long count) {
         return join(replacement, split(text, old, count));
     }
 
@@ -110,7 +136,7 @@ final class Strings {
         return items.stream().map(Printer::str).collect(Collectors.joining(separator));
     }
 
-    private static String pad(String text, long width, String fill, boolean left) {
+    static String pad(String text, long width, String fill, boolean left) {
         Budget.checkSize((double) width);
         if (fill.length() != 1) {
             throw JinjaException.badValue("the fill must be one character");
@@ -119,42 +145,4 @@ final class Strings {
         return left ? text + padding : padding + text;
     }
 
-    static String format(String format, List<Object> values) {
-        List<Object> rest = new ArrayList<>(values);
-        String result = CONVERSION.matcher(format).replaceAll(match -> {
-            if (match.group().equals("%%")) {
-                return "%";
-            }
-            if (rest.isEmpty()) {
-                throw JinjaException.badValue("too few values for the format");
-            }
-            Object value = rest.removeFirst();
-            String precision = match.group(3);
-            String text = switch (match.group(4)) {
-                case "s" -> Printer.str(value);
-                case "d" -> Py.exact(value).toBigInteger().toString();
-                case "f" ->
-                    (Printer.str(value).startsWith("-") ? "-" : "")
-                            + Py.exact(value)
-                                    .abs()
-                                    .setScale(
-                                            precision == null ? 6 : Integer.parseInt(precision), RoundingMode.HALF_EVEN)
-                                    .toPlainString();
-                default -> throw JinjaException.unsupported("the format `" + match.group() + "`");
-            };
-            boolean zeros = match.group(1).equals("0") && !match.group(4).equals("s");
-            if ((precision != null && !match.group(4).equals("f")) || (zeros && text.startsWith("-"))) {
-                throw JinjaException.unsupported("the format `" + match.group() + "` with this value");
-            }
-            return Matcher.quoteReplacement(pad(
-                    text,
-                    Long.parseLong("0" + match.group(2)),
-                    zeros ? "0" : " ",
-                    match.group(1).equals("-")));
-        });
-        if (!rest.isEmpty()) {
-            throw JinjaException.badValue("too many values for the format");
-        }
-        return result;
-    }
 }

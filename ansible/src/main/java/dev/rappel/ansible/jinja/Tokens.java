@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.Optional;
+import dev.rappel.engine.text.SourceSpan;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -13,11 +15,22 @@ final class Tokens {
         this.tokens = tokens;
     }
 
-    Token peek() {
+    /** Returns the position of the first name or string with this text. */
+Optional<SourceSpan> locate(String text) {
+return tokens.stream()
+.filter(token -> token.kind() != Token.Kind.DATA && token.text().equals(text))
+.map(Token::span).findFirst();
+}
+
+Token peek() {
         return tokens.get(at);
     }
 
-    Token next() {
+    Token peek(int offset) {
+return tokens.get(Math.clamp(at + (long) offset, 0, tokens.size() - 1));
+}
+
+Token next() {
         Token token = peek();
         at = Math.min(at + 1, tokens.size() - 1);
         return token;
@@ -27,8 +40,7 @@ final class Tokens {
         return is(0, word);
     }
 
-    boolean is(int offset, String word) {
-        Token token = tokens.get(Math.min(at + offset, tokens.size() - 1));
+    boolean is(int offset, String word) { Token token = peek(offset);
         return (token.kind() == Token.Kind.NAME || token.kind() == Token.Kind.OPERATOR)
                 && token.text().equals(word);
     }

@@ -1,17 +1,16 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.stream.Stream;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Tests of types, comparisons, versions and task results. */
+/** Tests of types, comparisons and task results. */
 final class ValueTests {
-    private static final Map<String, String> OPERATORS =
-            Map.of("eq", "==", "ne", "!=", "lt", "<", "le", "<=", "gt", ">", "ge", ">=");
-    private static final Pattern VERSION_PART = Pattern.compile("\\d+|[a-z]+|[^\\da-z.]+");
+    static final Map<String, String> OPERATORS = Map.of("eq", "==", "ne", "!=", "lt", "<", "le", "<=", "gt", ">", "ge", ">=");
 
-    private ValueTests() {}
+private ValueTests() {}
 
     static void register(Map<String, Plugins.Plugin> tests) {
         tests.put("string", (value, _) -> value instanceof String);
@@ -23,11 +22,12 @@ final class ValueTests {
         tests.put("none", (value, _) -> value == Py.Constant.NONE);
         tests.put("true", (value, _) -> value.equals(true));
         tests.put("false", (value, _) -> value.equals(false));
-        tests.put("iterable", (value, _) -> value instanceof Py.View || isSequence(value));
+        tests.put("iterable", (value, _) -> isSequence(value));
         tests.put("sequence", (value, _) -> isSequence(value));
-        tests.put("truthy", (value, _) -> Py.isTrue(value));
-        tests.put("falsy", (value, _) -> !Py.isTrue(value));
-        tests.put("even", (value, _) -> Py.integer(value) % 2 == 0);
+        tests.put("truthy", ValueTests::isTruthy);
+tests.put("falsy", (value, arguments) -> !isTruthy(value, arguments));
+tests.put("divisibleby", (value, arguments) -> !Py.isTrue(Operators.apply("%", Py.number(value), arguments.get("num"), arguments.evaluation())));
+tests.put("even", (value, _) -> Py.integer(value) % 2 == 0);
         tests.put("odd", (value, _) -> Py.integer(value) % 2 != 0);
         tests.put("any", (value, _) -> Py.items(value).stream().anyMatch(Py::isTrue));
         tests.put("all", (value, _) -> Py.items(value).stream().allMatch(Py::isTrue));
@@ -47,29 +47,37 @@ final class ValueTests {
             tests.put(operator, comparison(operator));
         });
         tests.put("equalto", comparison("=="));
-        tests.put("version", ValueTests::version);
-        tests.put("failed", (value, _) -> hasFlag(value, "failed"));
-        tests.put("skipped", (value, _) -> hasFlag(value, "skipped"));
-        for (String name : List.of("success", "succeeded")) {
-            tests.put(name, (value, _) -> !hasFlag(value, "failed"));
-        }
-        tests.put("changed", (value, _) -> {
-            Map<Object, Object> result = Py.dict(value);
-            return result.containsKey("changed")
-                    ? hasFlag(value, "changed")
-                    : Py.items(result.getOrDefault("results", List.of())).stream()
-                            .anyMatch(item -> hasFlag(item, "changed"));
-        });
-    }
+        tests.put("greaterthan", comparison(">"));
+tests.put("lessthan", comparison("<"));
+tests.put("issubset", tests.get("subset"));
+tests.put("issuperset", tests.get("superset"));
+registerResultTests(tests);
+}
 
-    private static Plugins.Plugin comparison(String operator) {
+private static void registerResultTests(Map<String, Plugins.Plugin> tests) {
+Stream.of("failed", "failure").forEach(name -> tests.put(name, (value, _) -> hasFlag(value, "failed")));
+Stream.of("success", "succeeded", "successful").forEach(name -> tests.put(name, (value, _) -> !hasFlag(value, "failed")));
+Stream.of("skipped", "skip").forEach(name -> tests.put(name, (value, _) -> hasFlag(value, "skipped")));
+Stream.of("changed", "change").forEach(name -> tests.put(name, (value, _) -> isChanged(value)));
+tests.put("unreachable", (value, _) -> hasFlag(value, "unreachable"));
+tests.put("reachable", (value, _) -> !hasFlag(value, "unreachable"));
+}
+
+private static boolean isChanged(Object result) {
+return Py.entry(result, "changed").map(Py::isTrue).orElseGet(() ->
+Py.items(Py.entry(result, "results").orElse(List.of())).stream().anyMatch(item -> item instanceof Map && hasFlag(item, "changed")));
+}
+
+private static boolean isTruthy(Object value, Arguments arguments) {
+boolean convert = arguments.flag("convert_bool");
+return Py.isTrue(value) && !(convert && value instanceof String text && text.strip().matches("(?i)n|no|off|0|false|f"));
+}
+
+private static Plugins.Plugin comparison(String operator) {
         return (value, arguments) -> Operators.compare(operator, value, arguments.get(""), arguments.evaluation());
     }
 
     private static boolean isSequence(Object value) {
-        if (value instanceof Py.View) {
-            throw JinjaException.unsupported("this test of a range or a dictionary view");
-        }
         return value instanceof String || value instanceof List || value instanceof Map;
     }
 
@@ -78,30 +86,7 @@ final class ValueTests {
         return Py.items(part).stream().allMatch(item -> Py.contains(items, item));
     }
 
-    private static boolean hasFlag(Object result, String name) {
-        return Py.isTrue(Py.dict(result).getOrDefault(name, false));
-    }
-
-    private static Object version(Object value, Arguments arguments) {
-        Object other = arguments.get("version");
-        String name = arguments.string("operator", "eq");
-        String operator = name.equals("=") ? "==" : OPERATORS.getOrDefault(name, name);
-        if (!OPERATORS.containsValue(operator)) {
-            throw JinjaException.badValue("unknown operator `" + name + "`");
-        }
-        return Operators.compare(
-                operator, (long) Py.compare(versionParts(value), versionParts(other)), 0L, arguments.evaluation());
-    }
-
-    private static List<Object> versionParts(Object version) {
-        if (!Py.isTrue(version)) {
-            throw JinjaException.badValue("a version cannot be empty");
-        }
-        return Py.list(VERSION_PART
-                .matcher(Printer.str(version))
-                .results()
-                .map(match -> match.group().matches("\\d+")
-                        ? (Object) new BigInteger(match.group()).longValueExact()
-                        : match.group()));
-    }
+private static boolean hasFlag(Object result, String name) {
+return Py.entry(result, name).filter(Py::isTrue).isPresent();
+}
 }

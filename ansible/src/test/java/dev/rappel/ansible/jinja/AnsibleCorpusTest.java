@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.Map;
+import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,9 +29,11 @@ final class AnsibleCorpusTest {
 
     @Test
     void every_case_has_the_same_value_or_fails_in_both() throws IOException {
-        NameBindings variables =
-                NameBindings.of(((Value.MapValue) value(json.readTree(resource("variables.json")))).fields());
-        List<String> lines = resource("results.jsonl").lines().toList();
+        Map<String, Binding> variables = new LinkedHashMap<>();
+JinjaContext context = Templates.context(variables);
+variables.put("vars", Templates.mapping(variables));
+json.readTree(resource("variables.json")).properties().forEach(field -> variables.put(field.getKey(), bind(field.getValue(), context)));
+List<String> lines = resource("results.jsonl").lines().toList();
         List<String> differences = new ArrayList<>();
         for (String line : lines) {
             JsonNode recorded = json.readTree(line);
@@ -37,20 +41,31 @@ final class AnsibleCorpusTest {
                     .filter(k -> k.name().startsWith(recorded.get("kind").asText()))
                     .findFirst()
                     .orElseThrow();
-            Optional<EvaluationResult> result = Templates.compile(
-                            kind, recorded.get("text").asText(), new DiagnosticCollector())
-                    .flatMap(template -> template.evaluate(JinjaContext.of(variables)));
-            Optional<EvaluationResult> expected =
-                    Optional.ofNullable(recorded.get("value")).map(node -> new EvaluationResult.Known(value(node)));
-            if (!result.filter(EvaluationResult.Known.class::isInstance).equals(expected)) {
-                differences.add(line + " but was " + result + "\n");
+            Binding result = Templates.evaluate(kind, recorded.get("text").asText(), context).force();
+if (recorded.has("value") ? !result.equals(new Binding.Known(value(recorded.get("value")))) : result instanceof Binding.Known) {
+differences.add(line + " but was " + result + "\n");
             }
         }
         assertThat(lines).hasSizeGreaterThan(500);
         assertThat(differences).isEmpty();
     }
 
-    private static String resource(String name) throws IOException {
+    /** Binds a variable as a playbook does: lazily if it holds templates. */
+private static Binding bind(JsonNode node, JinjaContext context) {
+if (!node.toString().contains("{{")) {
+return new Binding.Known(value(node));
+}
+if (node.isArray()) {
+return new Binding.Sequence(node.valueStream().<Supplier<Binding>>map(item -> () -> bind(item, context)).toList());
+}
+if (node.isObject()) {
+return new Binding.Mapping(key -> node.has(key) ? bind(node.get(key), context) : new Binding.Undefined(key),
+() -> node.propertyStream().map(Map.Entry::getKey).toList());
+}
+return Templates.evaluate(JinjaTemplate.Kind.STRING, node.asText(), context);
+}
+
+private static String resource(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(AnsibleCorpusTest.class.getResourceAsStream("/jinja/" + name))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -68,7 +83,7 @@ final class AnsibleCorpusTest {
                     .toList());
         }
         if (node.isNumber()) {
-            return node.isIntegralNumber() ? new Value.Int(node.asLong()) : Evaluation.export(node.asDouble());
+            return node.isIntegralNumber() ? new Value.Int(node.asLong()) : ResultExporter.scalar(node.asDouble());
         }
         if (node.isBoolean()) {
             return new Value.Bool(node.asBoolean());

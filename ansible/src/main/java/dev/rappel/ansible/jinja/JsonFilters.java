@@ -1,0 +1,127 @@
+package dev.rappel.ansible.jinja;
+
+import java.util.List;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.stream.Stream;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.core.JsonProcessingException;
+/** Filters that read JSON, and write it as Python's {@code json.dumps} does. */
+final class JsonFilters {
+    /** Holds the parser, which is slow to create and rarely needed. */
+    private static final class Parser {
+        static final ObjectMapper INSTANCE = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    }
+
+    /** @param indent the indentation of one level, or empty to write a single line */
+    private record Writer(Optional<String> indent, String comma, String colon, boolean sorted, boolean asciiOnly) {
+        String write(Object value, String margin) {
+            String inner = margin + indent.orElse("");
+            return switch (value) {
+                case String text -> quote(text);
+                case Boolean truth -> truth.toString();
+                case Py.Constant constant when constant == Py.Constant.NONE -> "null";
+                case List<?> list -> enclose("[", list.stream().map(item -> write(item, inner)).toList(), "]", margin);
+                case Map<?, ?> map -> {
+                    Stream<? extends Map.Entry<?, ?>> entries = map.entrySet().stream();
+                    yield enclose("{", (sorted ? entries.sorted((a, b) -> Py.compare(a.getKey(), b.getKey())) : entries)
+                            .map(entry -> key(entry.getKey()) + colon + write(entry.getValue(), inner)).toList(), "}", margin);
+                }
+                default -> Printer.repr(value);
+            };
+        }
+
+        private String key(Object key) {
+            return quote(key instanceof String text ? text : write(key, ""));
+        }
+
+        private String enclose(String open, List<String> items, String close, String margin) {
+            String outer = indent.isEmpty() || items.isEmpty() ? "" : "\n" + margin;
+            String inner = outer.isEmpty() ? "" : outer + indent.orElse("");
+            Budget.checkSize(items.stream().mapToDouble(item -> item.length() + inner.length() + comma.length()).sum());
+            return open + inner + String.join(comma + inner, items) + outer + close;
+        }
+
+        private String quote(String text) {
+            StringBuilder out = new StringBuilder("\"");
+            text.chars().forEach(c -> {
+                int escape = "\"\\\n\r\t\b\f".indexOf(c);
+                if (escape >= 0) {
+                    out.append('\\').append("\"\\nrtbf".charAt(escape));
+                } else if (c < ' ' || (asciiOnly && c > '~')) {
+                    out.append("\\u%04x".formatted(c));
+                } else {
+                    out.append((char) c);
+                }
+            });
+            return out.append('"').toString();
+        }
+    }
+
+    private static final int MAX_INDENT = 100;
+
+    private JsonFilters() {}
+
+    static void register(Map<String, Plugins.Plugin> filters) {
+        filters.put("from_json", (value, _) -> parse(Py.string(value)));
+        filters.put("to_json", (value, arguments) -> {
+            Object indent = arguments.keyword("indent", Py.Constant.NONE);
+            Object separators = arguments.keyword("separators", List.of(indent == Py.Constant.NONE ? ", " : ",", ": "));
+            return write(value, indent, Py.items(separators), arguments.keywordFlag("sort_keys"), arguments);
+        });
+        filters.put("to_nice_json", (value, arguments) -> {
+            arguments.keyword("separators");
+            return write(value, arguments.get("indent", 4L), List.of(",", ": "), Py.isTrue(arguments.get("sort_keys", true)), arguments);
+        });
+        filters.put("tojson", (value, arguments) -> write(value, Py.Constant.NONE, List.of(", ", ": "), true, arguments)
+                .replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026").replace("'", "\\u0027"));
+    }
+
+    static String dump(Object value) {
+        return new Writer(Optional.empty(), ", ", ": ", false, true).write(value, "");
+    }
+
+    private static String write(Object value, Object indent, List<Object> separators, boolean sorted, Arguments arguments) {
+        if (separators.size() != 2) {
+            throw JinjaException.badValue("`separators` must be a pair");
+        }
+        if (indent != Py.Constant.NONE && Py.integer(indent) > MAX_INDENT) {
+            throw JinjaException.limit("indentation too deep", MAX_INDENT);
+        }
+        if (sorted) {
+            arguments.evaluation().keyTypes().requireSortable(value);
+        }
+        return new Writer(
+                indent == Py.Constant.NONE ? Optional.empty() : Optional.of(" ".repeat(Math.clamp(Py.integer(indent), 0, MAX_INDENT))),
+                Py.string(separators.get(0)), Py.string(separators.get(1)), sorted,
+                Py.isTrue(arguments.keyword("ensure_ascii", true))).write(value, "");
+    }
+
+    private static Object parse(String text) {
+        try {
+            return convert(Parser.INSTANCE.readTree(text), 0);
+        } catch (JsonProcessingException e) {
+            throw JinjaException.badValue("invalid JSON: " + e.getOriginalMessage());
+        }
+    }
+
+    private static Object convert(JsonNode node, int depth) {
+        Budget.checkDepth(depth);
+        return switch (node.getNodeType()) {
+            case OBJECT -> {
+                Map<Object, Object> fields = new LinkedHashMap<>();
+                node.properties().forEach(field -> fields.put(field.getKey(), convert(field.getValue(), depth + 1)));
+                yield fields;
+            }
+            case ARRAY -> Py.list(node.valueStream().map(item -> convert(item, depth + 1)));
+            case NUMBER -> node.isIntegralNumber() ? (Object) node.bigIntegerValue().longValueExact() : (Object) Py.finite(node.doubleValue());
+            case STRING -> node.textValue();
+            case BOOLEAN -> node.booleanValue();
+            case NULL -> Py.Constant.NONE;
+            default -> throw JinjaException.badValue("invalid JSON: the text is empty");
+        };
+    }
+}

@@ -1,0 +1,58 @@
+package dev.rappel.ansible.jinja;
+
+import java.util.List;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.TreeSet;
+import java.util.Collections;
+import java.util.Collection;
+import java.util.function.Supplier;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
+/** Records what a template refers to while it is parsed: its free variables and its unsupported features. */
+final class References {
+    private final Set<String> freeNames = new TreeSet<>();
+    private final List<Diagnostic> unsupported = new ArrayList<>();
+    private Set<String> locals = new HashSet<>();
+
+    Set<String> freeNames() {
+        return Collections.unmodifiableSet(freeNames);
+    }
+
+    List<Diagnostic> unsupported() {
+        return Collections.unmodifiableList(unsupported);
+    }
+
+    void use(String name) {
+        if (!isLocal(name)) {
+            freeNames.add(name);
+        }
+    }
+
+    boolean isLocal(String name) {
+        return locals.contains(name);
+    }
+
+    void declare(Collection<String> names) {
+        locals.addAll(names);
+    }
+
+    /** Parses a part in which these names are local. */
+    <T> T scoped(Collection<String> names, Supplier<T> parser) {
+        Set<String> outer = locals;
+        locals = new HashSet<>(outer);
+        declare(names);
+        T result = parser.get();
+        locals = outer;
+        return result;
+    }
+
+    /** Records an unsupported feature, and returns an expression that fails when it is evaluated. */
+    Expr refuse(String feature, SourceSpan span) {
+        unsupported.add(JinjaException.unsupported(feature).toDiagnostic(span, false));
+        return new Expr(span, _ -> {
+            throw JinjaException.unsupported(feature);
+        });
+    }
+}
