@@ -1,11 +1,12 @@
 package dev.rappel.ansible.jinja;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.math.BigInteger;
+
 /** The common queries of the address filters of {@code ansible.utils}. */
 final class AddressFilters {
     private AddressFilters() {}
@@ -15,7 +16,11 @@ final class AddressFilters {
             filters.put(collection + "ipaddr", filter(_ -> true));
             filters.put(collection + "ipv4", filter(network -> network.version() == 4));
             filters.put(collection + "ipv6", filter(network -> network.version() == 6));
-            filters.put(collection + "ipwrap", (value, _) -> value instanceof List ? Py.list(Py.items(value).stream().map(AddressFilters::wrap)) : wrap(value));
+            filters.put(
+                    collection + "ipwrap",
+                    (value, _) -> value instanceof List
+                            ? Py.list(Py.items(value).stream().map(AddressFilters::wrap))
+                            : wrap(value));
         }
     }
 
@@ -23,9 +28,15 @@ final class AddressFilters {
     private static Plugins.Plugin filter(Predicate<Network> accepted) {
         return (value, arguments) -> {
             String query = Printer.str(arguments.get("query", ""));
-            UnaryOperator<Object> answer = item -> parse(item).filter(accepted).map(network -> query(network, query, item)).orElse(false);
+            UnaryOperator<Object> answer = item -> parse(item)
+                    .filter(accepted)
+                    .map(network -> query(network, query, item))
+                    .orElse(false);
             return value instanceof List
-                    ? Py.list(Py.items(value).stream().filter(Py::isTrue).map(answer).filter(Py::isTrue))
+                    ? Py.list(Py.items(value).stream()
+                            .filter(Py::isTrue)
+                            .map(answer)
+                            .filter(Py::isTrue))
                     : answer.apply(value);
         };
     }
@@ -35,13 +46,19 @@ final class AddressFilters {
     }
 
     private static Object wrap(Object value) {
-        if (value instanceof String text && !text.contains(":") && !text.matches("\\d+(/\\d+)?") && !text.matches(".*/.*\\..*")) {
+        if (value instanceof String text
+                && !text.contains(":")
+                && !text.matches("\\d+(/\\d+)?")
+                && !text.matches(".*/.*\\..*")) {
             return value;
         }
-        return parse(value).map(network -> {
-            String address = network.format(network.address());
-            return (Object) ((network.version() == 6 ? "[" + address + "]" : address) + (network.hasPrefix() ? "/" + network.prefix() : ""));
-        }).orElse(value);
+        return parse(value)
+                .map(network -> {
+                    String address = network.format(network.address());
+                    return (Object) ((network.version() == 6 ? "[" + address + "]" : address)
+                            + (network.hasPrefix() ? "/" + network.prefix() : ""));
+                })
+                .orElse(value);
     }
 
     private static Object query(Network network, String query, Object given) {
@@ -68,8 +85,11 @@ final class AddressFilters {
                 if (query.matches("-?\\d+")) {
                     yield hostBits == 0 ? query(network, "", given) : nth(network, new BigInteger(query));
                 }
-                Network range = Network.parse(query).orElseThrow(() -> JinjaException.unsupported("the address query `" + query + "`"));
-                boolean inside = range.bits() == network.bits() && range.first().compareTo(network.first()) <= 0 && range.last().compareTo(network.last()) >= 0;
+                Network range = Network.parse(query)
+                        .orElseThrow(() -> JinjaException.unsupported("the address query `" + query + "`"));
+                boolean inside = range.bits() == network.bits()
+                        && range.first().compareTo(network.first()) <= 0
+                        && range.last().compareTo(network.last()) >= 0;
                 yield inside ? given : Py.Constant.NONE;
             }
         };
@@ -77,6 +97,8 @@ final class AddressFilters {
 
     private static Object nth(Network network, BigInteger index) {
         BigInteger offset = index.signum() < 0 ? index.add(network.size()) : index;
-        return offset.signum() >= 0 && offset.compareTo(network.size()) < 0 ? network.formatWithPrefix(network.first().add(offset)) : (Object) false;
+        return offset.signum() >= 0 && offset.compareTo(network.size()) < 0
+                ? network.formatWithPrefix(network.first().add(offset))
+                : (Object) false;
     }
 }

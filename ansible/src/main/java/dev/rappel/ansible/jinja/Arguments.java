@@ -1,7 +1,6 @@
 package dev.rappel.ansible.jinja;
 
 import dev.rappel.engine.text.SourceSpan;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,30 +9,30 @@ import java.util.Optional;
 /** The arguments of a call, consumed in the order of the parameters. Any that are left over are an error. */
 final class Arguments {
     /** An argument whose evaluation failed. It is an error only if the filter uses it. */
-record Deferred(RuntimeException error) {}
+    record Deferred(RuntimeException error) {}
 
-private final List<Object> positional;
-private final Map<String, Object> named = new LinkedHashMap<>();
-private final Evaluation evaluation;
-private final SourceSpan span;
+    private final List<Object> positional;
+    private final Map<String, Object> named = new LinkedHashMap<>();
+    private final Evaluation evaluation;
+    private final SourceSpan span;
 
-Arguments(List<Object> positional, Map<String, Object> named, Evaluation evaluation, SourceSpan span) {
-this.positional = Py.list(positional.stream().map(evaluation::share));
-named.forEach((name, value) -> this.named.put(name, evaluation.share(value)));
-this.evaluation = evaluation;
-this.span = span;
-}
+    Arguments(List<Object> positional, Map<String, Object> named, Evaluation evaluation, SourceSpan span) {
+        this.positional = Py.list(positional.stream().map(evaluation::share));
+        named.forEach((name, value) -> this.named.put(name, evaluation.share(value)));
+        this.evaluation = evaluation;
+        this.span = span;
+    }
 
-/** Returns the arguments for another call at the same position. */
-Arguments with(List<Object> otherPositional, Map<String, Object> otherNamed) {
-return new Arguments(otherPositional, otherNamed, evaluation, span);
-}
+    /** Returns the arguments for another call at the same position. */
+    Arguments with(List<Object> otherPositional, Map<String, Object> otherNamed) {
+        return new Arguments(otherPositional, otherNamed, evaluation, span);
+    }
 
-SourceSpan span() {
-return span;
-}
+    SourceSpan span() {
+        return span;
+    }
 
-Evaluation evaluation() {
+    Evaluation evaluation() {
         return evaluation;
     }
 
@@ -71,12 +70,12 @@ Evaluation evaluation() {
     }
 
     Object keyword(String name, Object fallback) {
-return read(keyword(name).orElse(fallback));
-}
+        return read(keyword(name).orElse(fallback));
+    }
 
-boolean keywordFlag(String name) {
-return Py.isTrue(keyword(name, false));
-}
+    boolean keywordFlag(String name) {
+        return Py.isTrue(keyword(name, false));
+    }
 
     List<Object> rest() {
         List<Object> rest = Py.list(positional.stream().map(this::read));
@@ -92,33 +91,33 @@ return Py.isTrue(keyword(name, false));
     }
 
     void discard() {
-positional.clear();
-named.clear();
-}
+        positional.clear();
+        named.clear();
+    }
 
-Object read(Object value) {
+    Object read(Object value) {
         return Py.defined(evaluation.read(raise(value)));
     }
 
     private static Object raise(Object value) {
-if (value instanceof Deferred deferred) {
-throw deferred.error();
-}
-return value;
-}
+        if (value instanceof Deferred deferred) {
+            throw deferred.error();
+        }
+        return value;
+    }
 
-/** Makes the call. As in Ansible, a call that uses an undefined value returns it instead of failing. */
-Object invoke(Py.Callable callable) {
-try {
-Object result = raise(callable.call(this));
-requireAllUsed();
-return evaluation.budget().charge(evaluation.share(result));
-} catch (JinjaException e) {
-return e.undefined().filter(_ -> !evaluation.isLenient()).orElseThrow(e::deferrable);
-}
-}
+    /** Makes the call. As in Ansible, a call that uses an undefined value returns it instead of failing. */
+    Object invoke(Py.Callable callable) {
+        try {
+            Object result = raise(callable.call(this));
+            requireAllUsed();
+            return evaluation.budget().charge(evaluation.share(result));
+        } catch (JinjaException e) {
+            return e.undefined().filter(_ -> !evaluation.isLenient()).orElseThrow(e::deferrable);
+        }
+    }
 
-private void requireAllUsed() {
+    private void requireAllUsed() {
         if (!positional.isEmpty()) {
             throw JinjaException.unsupported("this number of arguments");
         }
@@ -126,6 +125,5 @@ private void requireAllUsed() {
             throw JinjaException.unsupported(
                     "the argument `" + named.keySet().iterator().next() + "`");
         }
-        
     }
 }

@@ -54,10 +54,10 @@ final class Budget {
         long size = value instanceof String text ? text.length() + 1L : 1;
         List<?> children = switch (value) {
             case LazyList list -> list.slots();
-case LazyDict dict -> entries(dict.visited());
-case List<?> list -> list;
-case Map<?, ?> map -> entries(map);
-default -> List.of();
+            case LazyDict dict -> entries(dict.visited());
+            case List<?> list -> list;
+            case Map<?, ?> map -> entries(map);
+            default -> List.of();
         };
         for (Object child : children) {
             size += size(child, depth + 1);
@@ -67,7 +67,8 @@ default -> List.of();
         return size;
     }
 
-private static List<Object> entries(Map<?, ?> map) {
-return Stream.<Object>concat(map.keySet().stream(), map.values().stream()).toList();
-}
+    private static List<Object> entries(Map<?, ?> map) {
+        return Stream.<Object>concat(map.keySet().stream(), map.values().stream())
+                .toList();
+    }
 }

@@ -1,20 +1,26 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** Filters for dictionaries. */
 final class DictFilters {
-    private static final List<String> LIST_MERGES = List.of("replace", "keep", "append", "prepend", "append_rp", "prepend_rp");
+    private static final List<String> LIST_MERGES =
+            List.of("replace", "keep", "append", "prepend", "append_rp", "prepend_rp");
 
     private DictFilters() {}
 
     static void register(Map<String, Plugins.Plugin> filters) {
         filters.put("items", (value, _) -> Py.pairs(value));
-        filters.put("dict2items", (value, arguments) -> toItems(value, arguments.string("key_name", "key"), arguments.string("value_name", "value")));
+        filters.put(
+                "dict2items",
+                (value, arguments) ->
+                        toItems(value, arguments.string("key_name", "key"), arguments.string("value_name", "value")));
         filters.put("items2dict", (value, arguments) -> {
             String keyName = arguments.string("key_name", "key");
             String valueName = arguments.string("value_name", "value");
@@ -22,14 +28,20 @@ final class DictFilters {
             Py.items(value).forEach(item -> result.put(Py.key(field(item, keyName)), field(item, valueName)));
             return result;
         });
-        filters.put("community.general.dict", (value, arguments) -> Functions.dict(arguments.with(List.of(value), Map.of())));
+        filters.put(
+                "community.general.dict",
+                (value, arguments) -> Functions.dict(arguments.with(List.of(value), Map.of())));
         filters.put("dictsort", DictFilters::sort);
+        filters.put("rekey_on_member", DictFilters::rekey);
         filters.put("combine", DictFilters::combine);
         filters.put("subelements", DictFilters::subelements);
         filters.put("extract", (value, arguments) -> {
             Object entry = Members.find(arguments.get("container"), value, false, arguments.evaluation());
             Object more = arguments.get("morekeys", Py.Constant.NONE);
-            return more == Py.Constant.NONE ? entry : Members.follow(entry, more instanceof List ? Py.items(more) : List.of(more), arguments.evaluation());
+            return more == Py.Constant.NONE
+                    ? entry
+                    : Members.follow(
+                            entry, more instanceof List ? Py.items(more) : List.of(more), arguments.evaluation());
         });
     }
 
@@ -43,7 +55,8 @@ final class DictFilters {
     }
 
     private static Object field(Object item, Object key) {
-        return Py.entry(item, key).orElseThrow(() -> JinjaException.badValue("an item has no key " + Printer.repr(key)));
+        return Py.entry(item, key)
+                .orElseThrow(() -> JinjaException.badValue("an item has no key " + Printer.repr(key)));
     }
 
     private static Object sort(Object value, Arguments arguments) {
@@ -55,7 +68,27 @@ final class DictFilters {
         if (position == 0) {
             arguments.evaluation().keyTypes().requireSortableKeys(Py.dict(value));
         }
-        return ListFilters.sorted(Py.pairs(value), pair -> ListFilters.foldCase(Py.pair(pair).get(position), caseSensitive), arguments.flag("reverse"));
+        return ListFilters.sorted(
+                Py.pairs(value),
+                pair -> ListFilters.foldCase(Py.pair(pair).get(position), caseSensitive),
+                arguments.flag("reverse"));
+    }
+
+    private static Object rekey(Object value, Arguments arguments) {
+        Object key = arguments.get("key");
+        boolean overwrite = arguments.string("duplicates", "error").equals("overwrite");
+        Map<Object, Object> result = new LinkedHashMap<>();
+        for (Object item : members(value)) {
+            if (result.put(Py.key(field(item, key)), item) != null && !overwrite) {
+                throw JinjaException.badValue("two items have the same " + Printer.repr(key));
+            }
+        }
+        return result;
+    }
+
+    /** Returns the values of a dictionary or the items of a list. */
+    static Collection<?> members(Object container) {
+        return container instanceof Map<?, ?> map ? map.values() : Py.items(container);
     }
 
     private static Object subelements(Object value, Arguments arguments) {
@@ -63,10 +96,11 @@ final class DictFilters {
         List<?> path = keys instanceof String text ? List.of(text.split("\\.", -1)) : Py.items(keys);
         boolean skipMissing = arguments.flag("skip_missing");
         List<Object> pairs = new ArrayList<>();
-        for (Object parent : value instanceof Map<?, ?> map ? map.values() : Py.items(value)) {
+        for (Object parent : members(value)) {
             Optional<Object> children = Optional.of(parent);
             for (Object key : path) {
-                children = children.flatMap(owner -> skipMissing ? Py.entry(owner, key) : Optional.of(field(owner, key)));
+                children =
+                        children.flatMap(owner -> skipMissing ? Py.entry(owner, key) : Optional.of(field(owner, key)));
             }
             if (!(children.orElse(List.of()) instanceof List<?> list)) {
                 throw Py.expected("a list of subelements", children.orElseThrow());
@@ -84,7 +118,8 @@ final class DictFilters {
             throw JinjaException.badValue("`list_merge` must be one of " + String.join(", ", LIST_MERGES));
         }
         return ListFilters.flatten(ListFilters.operands(value, arguments), 1, true).reversed().stream()
-                .reduce((right, left) -> merge(left, right, recursive, listMerge)).orElse(Map.of());
+                .reduce((right, left) -> merge(left, right, recursive, listMerge))
+                .orElse(Map.of());
     }
 
     private static Object merge(Object left, Object right, boolean recursive, String listMerge) {

@@ -1,26 +1,29 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Map;
-import java.util.HexFormat;
-import java.util.UUID;
-import java.util.Base64;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.UUID;
+
 /** Filters for Base64, hashes and UUIDs. */
 final class EncodingFilters {
     private static final String UUID_NAMESPACE = "361E6D51-FAEC-444A-9079-341386DA8E2E";
     private static final Map<String, String> ALGORITHMS = Map.of(
-            "md5", "MD5", "sha1", "SHA-1", "sha224", "SHA-224", "sha256", "SHA-256", "sha384", "SHA-384", "sha512", "SHA-512");
+            "md5", "MD5", "sha1", "SHA-1", "sha224", "SHA-224", "sha256", "SHA-256", "sha384", "SHA-384", "sha512",
+            "SHA-512");
 
     private EncodingFilters() {}
 
     static void register(Map<String, Plugins.Plugin> filters) {
         filters.put("b64encode", (value, arguments) -> {
             requireUtf8(arguments.get("encoding", "utf-8"));
-            return (arguments.flag("urlsafe") ? Base64.getUrlEncoder() : Base64.getEncoder()).encodeToString(bytes(value));
+            return (arguments.flag("urlsafe") ? Base64.getUrlEncoder() : Base64.getEncoder())
+                    .encodeToString(bytes(value));
         });
         filters.put("b64decode", EncodingFilters::decodeBase64);
         filters.put("hash", (value, arguments) -> hex(arguments.string("hashtype", "sha1"), value));
@@ -60,7 +63,10 @@ final class EncodingFilters {
             throw JinjaException.badValue("the Base64 text is not padded");
         }
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(decoder.decode(text))).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(decoder.decode(text)))
+                    .toString();
         } catch (IllegalArgumentException | CharacterCodingException _) {
             throw JinjaException.badValue("expected Base64 of UTF-8 text");
         }

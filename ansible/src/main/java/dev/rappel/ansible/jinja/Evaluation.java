@@ -1,15 +1,16 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.nio.file.Path;
-import dev.rappel.engine.text.SourceSpan;
-import dev.rappel.engine.value.Value;
+
 /**
  * The state of one evaluation. A value is first <em>selected</em>, which leaves an engine scalar or a secret as it is,
  * and then <em>read</em> as a Python value. Once a secret has been read, the result is secret and errors are masked.
@@ -101,7 +102,8 @@ final class Evaluation {
         } catch (Abort e) {
             return e.result;
         } catch (StackOverflowError _) {
-            return new Binding.Failed(JinjaException.limit("nested too deeply", Budget.MAX_DEPTH).toDiagnostic(span, false));
+            return new Binding.Failed(
+                    JinjaException.limit("nested too deeply", Budget.MAX_DEPTH).toDiagnostic(span, false));
         }
     }
 
@@ -115,7 +117,8 @@ final class Evaluation {
 
     /** Selects a variable. Changes that the template makes to it last until the end of the template. */
     Object variable(String name) {
-        Object value = resolve(frame.variables().getOrDefault(name, new Pending(() -> context.variables().apply(name))));
+        Object value = resolve(frame.variables()
+                .getOrDefault(name, new Pending(() -> context.variables().apply(name))));
         frame.variables().put(name, value);
         return value;
     }
@@ -130,7 +133,8 @@ final class Evaluation {
 
     /** Returns the directories for {@code include} and {@code import}: by default, the playbook's. */
     List<Path> includePath() {
-        return frame.includePath().orElseGet(() -> searchPath().reversed().stream().limit(1).toList());
+        return frame.includePath()
+                .orElseGet(() -> searchPath().reversed().stream().limit(1).toList());
     }
 
     /** Runs a template file with additional variables. */
@@ -215,7 +219,8 @@ final class Evaluation {
     /** Converts a selected value to a Python value, which may be undefined. */
     Object read(Object value) {
         return switch (reveal(value)) {
-            case Value.Text text when text.text().stripLeading().startsWith(LocalFiles.VAULT_HEADER) ->
+            case Value.Text text
+            when text.text().stripLeading().startsWith(LocalFiles.VAULT_HEADER) ->
                 throw JinjaException.badValue("the value is still encrypted");
             case Value.Int number -> number.number();
             case Value.Decimal number when number.isLongWhole() -> throw JinjaException.overflow();

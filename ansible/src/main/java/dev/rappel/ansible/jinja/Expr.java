@@ -1,7 +1,7 @@
 package dev.rappel.ansible.jinja;
 
-import java.nio.file.InvalidPathException;
 import dev.rappel.engine.text.SourceSpan;
+import java.nio.file.InvalidPathException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -17,9 +17,9 @@ record Expr(SourceSpan span, Function<Scope, Object> body) {
             throw e.at(span);
         } catch (ArithmeticException e) {
             throw JinjaException.overflow().at(span);
-} catch (InvalidPathException e) {
-throw JinjaException.badValue("invalid path: " + e.getReason()).at(span);
-}
+        } catch (InvalidPathException e) {
+            throw JinjaException.badValue("invalid path: " + e.getReason()).at(span);
+        }
     }
 
     /** Evaluates to a Python value, which may be undefined. */

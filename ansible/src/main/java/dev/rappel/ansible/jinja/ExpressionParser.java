@@ -1,17 +1,11 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.function.BiFunction;
-import dev.rappel.engine.text.Diagnostic;
-
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,19 +19,19 @@ final class ExpressionParser {
     private final Tokens tokens;
     private final References references;
 
-/** Whether string literals are templates, as they are in conditions. */
-private final boolean templatedLiterals;
+    /** Whether string literals are templates, as they are in conditions. */
+    private final boolean templatedLiterals;
 
-/** Whether the parser is inside the arguments of a lookup, whose literal terms are templates too. */
-private boolean inLookup;
+    /** Whether the parser is inside the arguments of a lookup, whose literal terms are templates too. */
+    private boolean inLookup;
 
-ExpressionParser(Tokens tokens, References references, boolean templatedLiterals) {
-this.tokens = tokens;
-this.references = references;
-this.templatedLiterals = templatedLiterals;
-}
+    ExpressionParser(Tokens tokens, References references, boolean templatedLiterals) {
+        this.tokens = tokens;
+        this.references = references;
+        this.templatedLiterals = templatedLiterals;
+    }
 
-/** Parses one expression, or a tuple without parentheses. */
+    /** Parses one expression, or a tuple without parentheses. */
     Expr tuple(boolean conditional) {
         Supplier<Expr> item = conditional ? this::expression : () -> tokens.nested(() -> logical(true));
         Expr first = item.get();
@@ -169,27 +163,31 @@ this.templatedLiterals = templatedLiterals;
             case NAME -> name(tokens.next());
             case NUMBER -> constant(span, number(tokens.next()));
             case STRING -> string();
-default -> throw tokens.expected("an expression");
+            default -> throw tokens.expected("an expression");
         };
     }
 
     private Expr string() {
-SourceSpan span = tokens.peek().span();
-boolean startsTerm = Stream.of("(", "[", ",", ":").anyMatch(word -> tokens.is(-1, word));
-StringBuilder parts = new StringBuilder();
-while (tokens.peek().kind() == Token.Kind.STRING) {
-parts.append(tokens.next().text());
-}
-String text = parts.toString();
-boolean isTerm = inLookup && startsTerm && Stream.of(")", "]", ",", "}").anyMatch(tokens::is);
-if (!(templatedLiterals || isTerm) || !JinjaTemplate.isTemplate(text)) {
-return constant(span, text);
-}
-return new Expr(span, scope -> scope.evaluation().call(() ->
-new JinjaTemplate(JinjaTemplate.Kind.STRING, text, (_, _) -> span, Syntax.DEFAULT, false).value(scope.evaluation())));
-}
+        SourceSpan span = tokens.peek().span();
+        boolean startsTerm = Stream.of("(", "[", ",", ":").anyMatch(word -> tokens.is(-1, word));
+        StringBuilder parts = new StringBuilder();
+        while (tokens.peek().kind() == Token.Kind.STRING) {
+            parts.append(tokens.next().text());
+        }
+        String text = parts.toString();
+        boolean isTerm = inLookup && startsTerm && Stream.of(")", "]", ",", "}").anyMatch(tokens::is);
+        if (!(templatedLiterals || isTerm) || !JinjaTemplate.isTemplate(text)) {
+            return constant(span, text);
+        }
+        return new Expr(
+                span,
+                scope -> scope.evaluation()
+                        .call(() -> new JinjaTemplate(
+                                        JinjaTemplate.Kind.STRING, text, (_, _) -> span, Syntax.DEFAULT, false)
+                                .value(scope.evaluation())));
+    }
 
-private Expr dictionary(SourceSpan span) {
+    private Expr dictionary(SourceSpan span) {
         List<Map.Entry<Expr, Expr>> entries = new ArrayList<>();
         separated("}", () -> {
             Expr key = expression();
@@ -207,23 +205,24 @@ private Expr dictionary(SourceSpan span) {
     private static Object number(Token token) {
         String digits = token.text().replace("_", "");
         if (digits.matches("0+[1-9]\\d*")) {
-throw JinjaException.syntax("an integer cannot start with 0").at(token.span());
-}
-try {
-if (digits.matches("(?i)0[xob].*")) {
-return Long.valueOf(digits.substring(2), switch (Character.toLowerCase(digits.charAt(1))) {
-case 'x' -> 16;
-case 'o' -> 8;
-default -> 2;
-});
-}
-if (digits.matches("\\d+")) {
+            throw JinjaException.syntax("an integer cannot start with 0").at(token.span());
+        }
+        try {
+            if (digits.matches("(?i)0[xob].*")) {
+                return Long.valueOf(
+                        digits.substring(2),
+                        switch (Character.toLowerCase(digits.charAt(1))) {
+                            case 'x' -> 16;
+                            case 'o' -> 8;
+                            default -> 2;
+                        });
+            }
+            if (digits.matches("\\d+")) {
                 return Long.valueOf(digits);
             }
             return Double.valueOf(digits);
         } catch (NumberFormatException _) {
-            throw JinjaException.overflow()
-                    .at(token.span());
+            throw JinjaException.overflow().at(token.span());
         }
     }
 
@@ -235,44 +234,46 @@ if (digits.matches("\\d+")) {
             case "none", "None" -> constant(token.span(), Py.Constant.NONE);
             case "omit" -> constant(token.span(), Py.Constant.OMIT);
             default -> tokens.is("(") && !references.isLocal(name) ? function(token) : variable(token);
-};
-}
+        };
+    }
 
-private Expr variable(Token name) {
-references.use(name.text());
-return new Expr(name.span(), scope -> scope.find(name.text()));
-}
+    private Expr variable(Token name) {
+        references.use(name.text());
+        return new Expr(name.span(), scope -> scope.find(name.text()));
+    }
 
-/** Parses the call of a global function. */
-private Expr function(Token name) {
-Expr function = new Expr(name.span(), scope -> scope.find(name.text()));
-if (Functions.UNSUPPORTED.contains(name.text())) {
-return call(references.refuse("the function `" + name.text() + "`", name.span()));
-}
-if (!Functions.LOOKUPS.contains(name.text())) {
-return call(function);
-}
-Token plugin = tokens.peek(1);
-if (plugin.kind() == Token.Kind.STRING && (tokens.is(2, ",") || tokens.is(2, ")")) && !Lookups.isSupported(plugin.text())) {
-function = references.refuse("the lookup `" + plugin.text() + "`", plugin.span());
-}
-boolean outer = inLookup;
-inLookup = true;
-Expr call = call(function);
-inLookup = outer;
-return call;
-}
+    /** Parses the call of a global function. */
+    private Expr function(Token name) {
+        Expr function = new Expr(name.span(), scope -> scope.find(name.text()));
+        if (Functions.UNSUPPORTED.contains(name.text())) {
+            return call(references.refuse("the function `" + name.text() + "`", name.span()));
+        }
+        if (!Functions.LOOKUPS.contains(name.text())) {
+            return call(function);
+        }
+        Token plugin = tokens.peek(1);
+        if (plugin.kind() == Token.Kind.STRING
+                && (tokens.is(2, ",") || tokens.is(2, ")"))
+                && !Lookups.isSupported(plugin.text())) {
+            function = references.refuse("the lookup `" + plugin.text() + "`", plugin.span());
+        }
+        boolean outer = inLookup;
+        inLookup = true;
+        Expr call = call(function);
+        inLookup = outer;
+        return call;
+    }
 
-private Expr call(Expr function) {
-Function<Scope, Arguments> arguments = arguments(function.span(), Expr::select);
-return new Expr(function.span(), scope -> switch (function.evaluate(scope)) {
-case Py.Callable callable -> arguments.apply(scope).invoke(callable);
-case Py.Undefined undefined when !scope.evaluation().isLenient() -> undefined;
-case Object other -> throw Py.expected("a function", other);
-});
-}
+    private Expr call(Expr function) {
+        Function<Scope, Arguments> arguments = arguments(function.span(), Expr::select);
+        return new Expr(function.span(), scope -> switch (function.evaluate(scope)) {
+            case Py.Callable callable -> arguments.apply(scope).invoke(callable);
+            case Py.Undefined undefined when !scope.evaluation().isLenient() -> undefined;
+            case Object other -> throw Py.expected("a function", other);
+        });
+    }
 
-private static Expr constant(SourceSpan span, Object value) {
+    private static Expr constant(SourceSpan span, Object value) {
         return new Expr(span, _ -> value);
     }
 
@@ -306,7 +307,7 @@ private static Expr constant(SourceSpan span, Object value) {
                 result = subscript(owner);
             } else {
                 result = call(owner);
-}
+            }
         }
         return result;
     }
@@ -331,82 +332,91 @@ private static Expr constant(SourceSpan span, Object value) {
     }
 
     private Function<Scope, Arguments> arguments(SourceSpan span, BiFunction<Expr, Scope, Object> evaluator) {
-        List<Expr> positional = new ArrayList<>();
+        List<Function<Scope, List<?>>> positional = new ArrayList<>();
         Map<String, Expr> named = new LinkedHashMap<>();
+        List<Expr> unpacked = new ArrayList<>();
         if (tokens.accept("(")) {
             separated(")", () -> {
                 if (tokens.is(1, "=")) {
                     String name = tokens.expect(Token.Kind.NAME);
                     tokens.expect("=");
                     named.put(name, expression());
+                } else if (tokens.accept("*")) {
+                    Expr items = expression();
+                    positional.add(scope -> Py.view(items.defined(scope)));
+                } else if (tokens.accept("**")) {
+                    unpacked.add(expression());
                 } else if (named.isEmpty()) {
-                    positional.add(expression());
+                    Expr item = expression();
+                    positional.add(scope -> List.of(evaluator.apply(item, scope)));
                 } else {
                     throw tokens.expected("a keyword argument");
                 }
             });
         }
         return scope -> {
-            List<Object> values = Py.list(positional.stream().map(item -> evaluator.apply(item, scope)));
+            List<Object> values = Py.list(positional.stream().flatMap(items -> items.apply(scope).stream()));
             Map<String, Object> keywords = new LinkedHashMap<>();
             named.forEach((name, value) -> keywords.put(name, evaluator.apply(value, scope)));
+            unpacked.forEach(dict ->
+                    Py.dict(dict.defined(scope)).forEach((name, value) -> keywords.put(Py.string(name), value)));
             return new Arguments(values, keywords, scope.evaluation(), span);
         };
     }
 
     /** Evaluates an argument of a filter such as {@code ternary}, which may ignore it together with its error. */
-private static Object selectOrDefer(Expr argument, Scope scope) {
-try {
-return argument.select(scope);
-} catch (Evaluation.Abort e) {
-return new Arguments.Deferred(e);
-} catch (JinjaException e) {
-if (!e.isDeferrable()) {
-throw e;
-}
-return new Arguments.Deferred(e);
-}
-}
+    private static Object selectOrDefer(Expr argument, Scope scope) {
+        try {
+            return argument.select(scope);
+        } catch (Evaluation.Abort e) {
+            return new Arguments.Deferred(e);
+        } catch (JinjaException e) {
+            if (!e.isDeferrable()) {
+                throw e;
+            }
+            return new Arguments.Deferred(e);
+        }
+    }
 
-/** Parses the filters and tests that follow a value. */
-Expr filters(Expr start) {
-Expr result = start;
-while (tokens.is("|") || tokens.is("is")) {
-tokens.descend();
-result = tokens.next().text().equals("is") ? test(result) : filter(result);
-}
-return result;
-}
+    /** Parses the filters and tests that follow a value. */
+    Expr filters(Expr start) {
+        Expr result = start;
+        while (tokens.is("|") || tokens.is("is")) {
+            tokens.descend();
+            result = tokens.next().text().equals("is") ? test(result) : filter(result);
+        }
+        return result;
+    }
 
-Expr filter(Expr input) {
-SourceSpan span = tokens.peek().span();
-String name = pluginName();
-Function<Scope, Arguments> arguments = arguments(span, ExpressionParser::selectOrDefer);
-return Plugins.findFilter(name)
-.map(filter -> new Expr(span, scope -> filter.apply(input.select(scope), arguments.apply(scope))))
-.orElseGet(() -> references.refuse("the filter `" + name + "`", span));
-}
+    Expr filter(Expr input) {
+        SourceSpan span = tokens.peek().span();
+        String name = pluginName();
+        Function<Scope, Arguments> arguments = arguments(span, ExpressionParser::selectOrDefer);
+        return Plugins.findFilter(name)
+                .map(filter -> new Expr(span, scope -> filter.apply(input.select(scope), arguments.apply(scope))))
+                .orElseGet(() -> references.refuse("the filter `" + name + "`", span));
+    }
 
-private Expr test(Expr input) {
-boolean negated = tokens.accept("not");
-SourceSpan span = tokens.peek().span();
-String name = pluginName();
-Function<Scope, Arguments> arguments = hasBareArgument() ? bareArgument(span) : arguments(span, Expr::select);
-Expr result = Plugins.findTest(name)
-.map(test -> new Expr(span, scope -> test.apply(input.select(scope), arguments.apply(scope))))
-.orElseGet(() -> references.refuse("the test `" + name + "`", span));
-return negated ? new Expr(span, scope -> !result.test(scope)) : result;
-}
+    private Expr test(Expr input) {
+        boolean negated = tokens.accept("not");
+        SourceSpan span = tokens.peek().span();
+        String name = pluginName();
+        Function<Scope, Arguments> arguments = hasBareArgument() ? bareArgument(span) : arguments(span, Expr::select);
+        Expr result = Plugins.findTest(name)
+                .map(test -> new Expr(span, scope -> test.apply(input.select(scope), arguments.apply(scope))))
+                .orElseGet(() -> references.refuse("the test `" + name + "`", span));
+        return negated ? new Expr(span, scope -> !result.test(scope)) : result;
+    }
 
-private String pluginName() {
-StringBuilder name = new StringBuilder(tokens.expect(Token.Kind.NAME));
-while (tokens.accept(".")) {
-name.append('.').append(tokens.expect(Token.Kind.NAME));
-}
-return name.toString();
-}
+    private String pluginName() {
+        StringBuilder name = new StringBuilder(tokens.expect(Token.Kind.NAME));
+        while (tokens.accept(".")) {
+            name.append('.').append(tokens.expect(Token.Kind.NAME));
+        }
+        return name.toString();
+    }
 
-private boolean hasBareArgument() {
+    private boolean hasBareArgument() {
         return switch (tokens.peek().kind()) {
             case NAME -> Stream.of("else", "or", "and").noneMatch(tokens::is);
             case STRING, NUMBER -> true;
@@ -414,7 +424,8 @@ private boolean hasBareArgument() {
         };
     }
 
-    private Function<Scope, Arguments> bareArgument(SourceSpan span) { Expr argument = postfix(primary());
+    private Function<Scope, Arguments> bareArgument(SourceSpan span) {
+        Expr argument = postfix(primary());
         return scope -> new Arguments(List.of(argument.select(scope)), Map.of(), scope.evaluation(), span);
     }
 }

@@ -1,10 +1,11 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.nio.file.Path;
+
 /** Lookups that read files on the controller. */
 final class FileLookups {
     private FileLookups() {}
@@ -27,15 +28,19 @@ final class FileLookups {
             Stream<Path> directories = pattern.contains("/")
                     ? find("files", PathFilters.dirname(pattern), evaluation).stream()
                     : evaluation.searchPath().stream().flatMap(base -> Stream.of(base.resolve("files"), base));
-            directories.map(directory -> Glob.files(directory + "/" + PathFilters.basename(pattern), evaluation.budget()))
-                    .filter(found -> !found.isEmpty()).findFirst().ifPresent(matches::addAll);
+            directories
+                    .map(directory -> Glob.files(directory + "/" + PathFilters.basename(pattern), evaluation.budget()))
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .ifPresent(matches::addAll);
         }
         return matches;
     }
 
     static Path require(String subdirectory, Object term, Evaluation evaluation) {
         String name = Py.string(term);
-        return find(subdirectory, name, evaluation).orElseThrow(() -> JinjaException.unreadable("file `" + name + "` not found"));
+        return find(subdirectory, name, evaluation)
+                .orElseThrow(() -> JinjaException.unreadable("file `" + name + "` not found"));
     }
 
     static Optional<Path> find(String subdirectory, String name, Evaluation evaluation) {

@@ -1,11 +1,12 @@
 package dev.rappel.ansible.jinja;
 
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.HashMap;
 import java.util.Optional;
-import java.nio.file.Path;
+import java.util.Set;
+
 /** The lookup {@code first_found}. A dictionary among its terms sets the options for itself and for later terms. */
 final class FirstFound {
     private static final Set<String> OPTIONS = Set.of("files", "paths", "skip");
@@ -24,8 +25,12 @@ final class FirstFound {
 
     /** In a loop, the subdirectory depends on the task's action, and undefined names are skipped. */
     static FirstFound forLoop(Arguments arguments) {
-        String action = arguments.evaluation().read(arguments.evaluation().variable("ansible_task_action")) instanceof String name ? name : "";
-        return new FirstFound(action.contains("template") ? "templates" : action.contains("var") ? "vars" : "files", true, arguments);
+        String action = arguments.evaluation().read(arguments.evaluation().variable("ansible_task_action"))
+                        instanceof String name
+                ? name
+                : "";
+        return new FirstFound(
+                action.contains("template") ? "templates" : action.contains("var") ? "vars" : "files", true, arguments);
     }
 
     List<Object> find(List<?> terms) {
@@ -43,7 +48,9 @@ final class FirstFound {
 
     private List<String> candidates(Object term) {
         if (term instanceof List) {
-            return defined(term).stream().flatMap(item -> candidates(item).stream()).toList();
+            return defined(term).stream()
+                    .flatMap(item -> candidates(item).stream())
+                    .toList();
         }
         Object files = term;
         if (term instanceof Map<?, ?> given) {
@@ -52,7 +59,11 @@ final class FirstFound {
         }
         List<String> names = split(files, "[,;]");
         List<String> paths = split(options.getOrDefault("paths", List.of()), "[,:;]");
-        return paths.isEmpty() ? names : paths.stream().flatMap(path -> names.stream().map(name -> PathFilters.join(path, name))).toList();
+        return paths.isEmpty()
+                ? names
+                : paths.stream()
+                        .flatMap(path -> names.stream().map(name -> PathFilters.join(path, name)))
+                        .toList();
     }
 
     private Map<Object, Object> readOptions(Map<?, ?> given) {
@@ -61,18 +72,23 @@ final class FirstFound {
             if (!OPTIONS.contains(Py.string(key))) {
                 throw JinjaException.unsupported("the option `" + key + "` of `first_found`");
             }
-            defined(List.of(evaluation.read(Members.find(given, key, false, evaluation)))).forEach(value -> read.put(key, value));
+            defined(List.of(evaluation.read(Members.find(given, key, false, evaluation))))
+                    .forEach(value -> read.put(key, value));
         }
         return read;
     }
 
     private List<String> split(Object names, String separators) {
         return names instanceof List
-                ? defined(names).stream().flatMap(name -> split(name, separators).stream()).toList()
+                ? defined(names).stream()
+                        .flatMap(name -> split(name, separators).stream())
+                        .toList()
                 : List.of(Py.string(names).split(separators, -1));
     }
 
     private List<Object> defined(Object list) {
-        return Py.list(Py.view(list).stream().filter(item -> !(skipUndefined && item instanceof Py.Undefined)).map(Py::defined));
+        return Py.list(Py.view(list).stream()
+                .filter(item -> !(skipUndefined && item instanceof Py.Undefined))
+                .map(Py::defined));
     }
 }

@@ -1,18 +1,20 @@
 package dev.rappel.ansible.jinja;
 
+import java.math.RoundingMode;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Locale;
-import java.util.Iterator;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.util.regex.MatchResult;
-import java.math.RoundingMode;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Python's {@code %} formatting, and {@code str.format} without format specifications. */
 final class Formats {
-    private static final Pattern CONVERSION =
-            Pattern.compile("%(?:\\((?<key>\\w+)\\))?(?<flag>[-0]?)(?<width>\\d{0,3})(?:\\.(?<precision>\\d{1,2}))?(?<type>.?)", Pattern.DOTALL);
+    private static final Pattern CONVERSION = Pattern.compile(
+            "%(?:\\((?<key>\\w+)\\))?(?<flag>[-0]?)(?<width>\\d{0,3})(?:\\.(?<precision>\\d{1,2}))?(?<type>.?)",
+            Pattern.DOTALL);
     private static final Pattern FIELD = Pattern.compile("\\{\\{|}}|\\{(\\w*)}|[{}]");
 
     private Formats() {}
@@ -25,7 +27,9 @@ final class Formats {
                 return "%";
             }
             String key = conversion.group("key");
-            Optional<Object> value = key != null ? Py.entry(operand, key) : values.hasNext() ? Optional.of(values.next()) : Optional.empty();
+            Optional<Object> value = key != null
+                    ? Py.entry(operand, key)
+                    : values.hasNext() ? Optional.of(values.next()) : Optional.empty();
             return Matcher.quoteReplacement(convert(conversion, value.orElseThrow(Formats::missingValue)));
         });
         if (values.hasNext() && !(operand instanceof Map)) {
@@ -70,12 +74,18 @@ final class Formats {
             case "o" -> Long.toString(Py.integer(value), 8);
             case "x" -> Long.toString(Py.integer(value), 16);
             case "X" -> Long.toString(Py.integer(value), 16).toUpperCase(Locale.ROOT);
-            case "f" -> (Printer.str(value).startsWith("-") ? "-" : "")
-                    + Py.exact(Py.number(value).doubleValue()).abs().setScale(precision == null ? 6 : Integer.parseInt(precision), RoundingMode.HALF_EVEN).toPlainString();
+            case "f" ->
+                (Printer.str(value).startsWith("-") ? "-" : "")
+                        + Py.exact(Py.number(value).doubleValue())
+                                .abs()
+                                .setScale(precision == null ? 6 : Integer.parseInt(precision), RoundingMode.HALF_EVEN)
+                                .toPlainString();
             default -> throw JinjaException.unsupported("the format `" + conversion.group() + "`");
         };
         long width = Long.parseLong("0" + conversion.group("width"));
         String flag = conversion.group("flag");
-        return flag.equals("0") && !"sr".contains(type) ? zeroFill(text, width) : Strings.pad(text, width, " ", flag.equals("-"));
+        return flag.equals("0") && !"sr".contains(type)
+                ? zeroFill(text, width)
+                : Strings.pad(text, width, " ", flag.equals("-"));
     }
 }

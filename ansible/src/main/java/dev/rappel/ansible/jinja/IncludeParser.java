@@ -1,13 +1,14 @@
 package dev.rappel.ansible.jinja;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
 import java.util.Optional;
-import java.util.Arrays;
-import java.nio.file.Path;
-import java.nio.file.Files;
+
 /** Compiles the statements that load other templates, which have the syntax of the template that loads them. */
 record IncludeParser(Tokens tokens, References references, ExpressionParser expressions, Syntax syntax) {
     StatementParser.Statement include() {
@@ -50,7 +51,8 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
         references.declare(aliases.keySet());
         return (scope, _) -> {
             Map<Object, Object> exports = exports(file, scope, withContext);
-            aliases.forEach((alias, name) -> scope.locals().put(alias, exports.getOrDefault(name, new Py.Undefined(name))));
+            aliases.forEach(
+                    (alias, name) -> scope.locals().put(alias, exports.getOrDefault(name, new Py.Undefined(name))));
         };
     }
 

@@ -1,9 +1,10 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+
 /** A set of integers with the iteration order of CPython's, which shows in the results of the set filters. */
 final class IntegerSet {
     private static final int MIN_CAPACITY = 8;

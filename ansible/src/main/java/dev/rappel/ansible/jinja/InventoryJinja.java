@@ -1,17 +1,14 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import dev.rappel.engine.value.Vault;
-
 import dev.rappel.engine.inventory.InventoryTemplates;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.EmbeddedPosition;
-import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
-import java.util.Map;
+import dev.rappel.engine.value.Vault;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -28,28 +25,32 @@ public final class InventoryJinja implements InventoryTemplates {
         String source = lone ? stripped : text;
         EmbeddedPosition position =
                 EmbeddedPosition.verbatim(new SourceSpan(new SourceText("inventory", source), 0, source.length()));
-        Binding hosts = mapping(host -> hostvars.apply(host).map(found -> mapping(name -> find(found, name))).orElse(new Binding.Undefined(host)));
-JinjaContext context = new JinjaContext(
-                name -> name.equals("hostvars") ? hosts : find(variables, name), new LocalFiles(Vault.current()), environment);
+        Binding hosts = mapping(host -> hostvars.apply(host)
+                .map(found -> mapping(name -> find(found, name)))
+                .orElse(new Binding.Undefined(host)));
+        JinjaContext context = new JinjaContext(
+                name -> name.equals("hostvars") ? hosts : find(variables, name),
+                new LocalFiles(Vault.current()),
+                environment);
         return JinjaTemplate.compile(JinjaTemplate.Kind.STRING, source, position, new DiagnosticCollector())
                 .flatMap(template -> evaluate(template, context))
                 .map(value -> lone ? value : asText(value));
     }
 
     private static Optional<Value> evaluate(JinjaTemplate template, JinjaContext context) {
-try {
-return switch (template.evaluate(new Evaluation(context, true)).force()) {
-case Binding.Known(Value value) -> Optional.of(value);
-case Binding.Omitted _ -> Optional.of(new Value.Nothing());
-default -> Optional.empty();
-};
-} catch (JinjaException _) {
-// The result is `hostvars` itself, which cannot be listed.
-return Optional.empty();
-}
-}
+        try {
+            return switch (template.evaluate(new Evaluation(context, true)).force()) {
+                case Binding.Known(Value value) -> Optional.of(value);
+                case Binding.Omitted _ -> Optional.of(new Value.Nothing());
+                default -> Optional.empty();
+            };
+        } catch (JinjaException _) {
+            // The result is `hostvars` itself, which cannot be listed.
+            return Optional.empty();
+        }
+    }
 
-private static Binding mapping(Function<String, Binding> entries) {
+    private static Binding mapping(Function<String, Binding> entries) {
         return new Binding.Mapping(entries, InventoryJinja::refuseIteration);
     }
 

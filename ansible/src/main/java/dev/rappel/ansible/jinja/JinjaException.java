@@ -9,8 +9,8 @@ final class JinjaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final JinjaErrorCode code;
     private transient Optional<SourceSpan> span = Optional.empty();
-private transient Optional<Py.Undefined> undefined = Optional.empty();
-private boolean deferrable;
+    private transient Optional<Py.Undefined> undefined = Optional.empty();
+    private boolean deferrable;
 
     JinjaException(JinjaErrorCode code, String message) {
         super(message, null, false, false);
@@ -34,44 +34,44 @@ private boolean deferrable;
     }
 
     static JinjaException overflow() {
-return unsupported("a number outside the 64-bit range");
-}
+        return unsupported("a number outside the 64-bit range");
+    }
 
-static JinjaException missingElse() {
-return badValue("the inline `if` is false and has no `else`");
-}
+    static JinjaException missingElse() {
+        return badValue("the inline `if` is false and has no `else`");
+    }
 
-static JinjaException unreadable(String message) {
-return new JinjaException(JinjaErrorCode.UNREADABLE_FILE, message);
-}
+    static JinjaException unreadable(String message) {
+        return new JinjaException(JinjaErrorCode.UNREADABLE_FILE, message);
+    }
 
-static JinjaException of(Py.Undefined value) {
-JinjaException error = new JinjaException(JinjaErrorCode.UNDEFINED, "`" + value.name() + "` is undefined");
-error.undefined = Optional.of(value);
-return error;
-}
+    static JinjaException of(Py.Undefined value) {
+        JinjaException error = new JinjaException(JinjaErrorCode.UNDEFINED, "`" + value.name() + "` is undefined");
+        error.undefined = Optional.of(value);
+        return error;
+    }
 
-/** Returns the undefined value whose use caused this error. */
-Optional<Py.Undefined> undefined() {
-return undefined;
-}
+    /** Returns the undefined value whose use caused this error. */
+    Optional<Py.Undefined> undefined() {
+        return undefined;
+    }
 
-/** Whether Ansible fails here too, as opposed to a limit or a refusal of this interpreter. */
-boolean isInputError() {
-return code == JinjaErrorCode.BAD_VALUE || code == JinjaErrorCode.UNREADABLE_FILE;
-}
+    /** Whether Ansible fails here too, as opposed to a limit or a refusal of this interpreter. */
+    boolean isInputError() {
+        return code == JinjaErrorCode.BAD_VALUE || code == JinjaErrorCode.UNREADABLE_FILE;
+    }
 
-/** Marks this as the error of a call, which Ansible raises only when the result of the call is used. */
-JinjaException deferrable() {
-deferrable = true;
-return this;
-}
+    /** Marks this as the error of a call, which Ansible raises only when the result of the call is used. */
+    JinjaException deferrable() {
+        deferrable = true;
+        return this;
+    }
 
-boolean isDeferrable() {
-return deferrable;
-}
+    boolean isDeferrable() {
+        return deferrable;
+    }
 
-JinjaException at(SourceSpan position) {
+    JinjaException at(SourceSpan position) {
         if (span.isEmpty()) {
             span = Optional.of(position);
         }
@@ -80,7 +80,9 @@ JinjaException at(SourceSpan position) {
 
     /** Converts this to a diagnostic, without its message if that could quote a secret. */
     Diagnostic toDiagnostic(SourceSpan fallback, boolean secret) {
-        String title = secret || span.filter(position -> position.source().isDecrypted()).isPresent()
+        String title = secret
+                        || span.filter(position -> position.source().isDecrypted())
+                                .isPresent()
                 ? "evaluation failed; the details are hidden because a secret was read"
                 : String.valueOf(getMessage());
         return Diagnostic.error(code, title, span.orElse(fallback));

@@ -1,17 +1,13 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
 import dev.rappel.engine.text.Diagnostic;
-
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EmbeddedPosition;
-import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.Value;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
 
 /** A compiled template, expression or condition with the semantics of ansible-core 2.19. It is thread-safe. */
 public final class JinjaTemplate {
@@ -27,7 +23,6 @@ public final class JinjaTemplate {
         FILE
     }
 
-
     private final Kind kind;
     private final SourceSpan span;
     private final Tokens tokens;
@@ -42,7 +37,8 @@ public final class JinjaTemplate {
         span = position.span(0, text.length());
         newline = syntax.newline();
         if (included && text.startsWith(Syntax.HEADER)) {
-            throw JinjaException.unsupported("a `#jinja2:` header in an included template").at(span);
+            throw JinjaException.unsupported("a `#jinja2:` header in an included template")
+                    .at(span);
         }
         Lexer lexer = new Lexer(text, position, syntax);
         boolean textual = kind == Kind.STRING || kind == Kind.FILE;
@@ -90,7 +86,8 @@ public final class JinjaTemplate {
 
     /** Returns the error for a {@link Binding.Undefined} result. */
     public Diagnostic undefined(String name) {
-        return JinjaException.of(new Py.Undefined(name)).toDiagnostic(tokens.locate(name).orElse(span), false);
+        return JinjaException.of(new Py.Undefined(name))
+                .toDiagnostic(tokens.locate(name).orElse(span), false);
     }
 
     /** Evaluates the template. A file that uses an undefined value fails; any other kind is itself undefined. */

@@ -1,14 +1,15 @@
 package dev.rappel.ansible.jinja;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.core.JsonProcessingException;
+
 /** Filters that read JSON, and write it as Python's {@code json.dumps} does. */
 final class JsonFilters {
     /** Holds the parser, which is slow to create and rarely needed. */
@@ -24,11 +25,17 @@ final class JsonFilters {
                 case String text -> quote(text);
                 case Boolean truth -> truth.toString();
                 case Py.Constant constant when constant == Py.Constant.NONE -> "null";
-                case List<?> list -> enclose("[", list.stream().map(item -> write(item, inner)).toList(), "]", margin);
+                case List<?> list ->
+                    enclose("[", list.stream().map(item -> write(item, inner)).toList(), "]", margin);
                 case Map<?, ?> map -> {
                     Stream<? extends Map.Entry<?, ?>> entries = map.entrySet().stream();
-                    yield enclose("{", (sorted ? entries.sorted((a, b) -> Py.compare(a.getKey(), b.getKey())) : entries)
-                            .map(entry -> key(entry.getKey()) + colon + write(entry.getValue(), inner)).toList(), "}", margin);
+                    yield enclose(
+                            "{",
+                            (sorted ? entries.sorted((a, b) -> Py.compare(a.getKey(), b.getKey())) : entries)
+                                    .map(entry -> key(entry.getKey()) + colon + write(entry.getValue(), inner))
+                                    .toList(),
+                            "}",
+                            margin);
                 }
                 default -> Printer.repr(value);
             };
@@ -41,7 +48,9 @@ final class JsonFilters {
         private String enclose(String open, List<String> items, String close, String margin) {
             String outer = indent.isEmpty() || items.isEmpty() ? "" : "\n" + margin;
             String inner = outer.isEmpty() ? "" : outer + indent.orElse("");
-            Budget.checkSize(items.stream().mapToDouble(item -> item.length() + inner.length() + comma.length()).sum());
+            Budget.checkSize(items.stream()
+                    .mapToDouble(item -> item.length() + inner.length() + comma.length())
+                    .sum());
             return open + inner + String.join(comma + inner, items) + outer + close;
         }
 
@@ -74,17 +83,28 @@ final class JsonFilters {
         });
         filters.put("to_nice_json", (value, arguments) -> {
             arguments.keyword("separators");
-            return write(value, arguments.get("indent", 4L), List.of(",", ": "), Py.isTrue(arguments.get("sort_keys", true)), arguments);
+            return write(
+                    value,
+                    arguments.get("indent", 4L),
+                    List.of(",", ": "),
+                    Py.isTrue(arguments.get("sort_keys", true)),
+                    arguments);
         });
-        filters.put("tojson", (value, arguments) -> write(value, Py.Constant.NONE, List.of(", ", ": "), true, arguments)
-                .replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026").replace("'", "\\u0027"));
+        filters.put(
+                "tojson",
+                (value, arguments) -> write(value, Py.Constant.NONE, List.of(", ", ": "), true, arguments)
+                        .replace("<", "\\u003c")
+                        .replace(">", "\\u003e")
+                        .replace("&", "\\u0026")
+                        .replace("'", "\\u0027"));
     }
 
     static String dump(Object value) {
         return new Writer(Optional.empty(), ", ", ": ", false, true).write(value, "");
     }
 
-    private static String write(Object value, Object indent, List<Object> separators, boolean sorted, Arguments arguments) {
+    private static String write(
+            Object value, Object indent, List<Object> separators, boolean sorted, Arguments arguments) {
         if (separators.size() != 2) {
             throw JinjaException.badValue("`separators` must be a pair");
         }
@@ -95,9 +115,14 @@ final class JsonFilters {
             arguments.evaluation().keyTypes().requireSortable(value);
         }
         return new Writer(
-                indent == Py.Constant.NONE ? Optional.empty() : Optional.of(" ".repeat(Math.clamp(Py.integer(indent), 0, MAX_INDENT))),
-                Py.string(separators.get(0)), Py.string(separators.get(1)), sorted,
-                Py.isTrue(arguments.keyword("ensure_ascii", true))).write(value, "");
+                        indent == Py.Constant.NONE
+                                ? Optional.empty()
+                                : Optional.of(" ".repeat(Math.clamp(Py.integer(indent), 0, MAX_INDENT))),
+                        Py.string(separators.get(0)),
+                        Py.string(separators.get(1)),
+                        sorted,
+                        Py.isTrue(arguments.keyword("ensure_ascii", true)))
+                .write(value, "");
     }
 
     private static Object parse(String text) {
@@ -117,7 +142,10 @@ final class JsonFilters {
                 yield fields;
             }
             case ARRAY -> Py.list(node.valueStream().map(item -> convert(item, depth + 1)));
-            case NUMBER -> node.isIntegralNumber() ? (Object) node.bigIntegerValue().longValueExact() : (Object) Py.finite(node.doubleValue());
+            case NUMBER ->
+                node.isIntegralNumber()
+                        ? (Object) node.bigIntegerValue().longValueExact()
+                        : (Object) Py.finite(node.doubleValue());
             case STRING -> node.textValue();
             case BOOLEAN -> node.booleanValue();
             case NULL -> Py.Constant.NONE;

@@ -1,11 +1,12 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlScalarRules;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.HashSet;
-import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.YamlScalarRules;
+
 /**
  * Refuses operations whose result depends on the type of a key such as {@code 80} or {@code yes}. The keys of variables
  * are always strings here, while in Ansible their type depends on whether they were quoted.
@@ -28,23 +29,24 @@ final class KeyTypes {
     }
 
     /** Checks that the keys of every dictionary in the value have the same order as strings and as numbers. */
-void requireSortable(Object value) {
-if (value instanceof List<?> list) {
-list.forEach(this::requireSortable);
-} else if (value instanceof Map<?, ?> map) {
-requireSortableKeys(map);
-map.values().forEach(this::requireSortable);
-}
-}
+    void requireSortable(Object value) {
+        if (value instanceof List<?> list) {
+            list.forEach(this::requireSortable);
+        } else if (value instanceof Map<?, ?> map) {
+            requireSortableKeys(map);
+            map.values().forEach(this::requireSortable);
+        }
+    }
 
-void requireSortableKeys(Map<?, ?> map) {
-List<String> keys = map.keySet().stream().map(Printer::str).toList();
-if (ambiguous.containsAll(keys) && keys.stream().map(String::length).distinct().count() > 1) {
-throw refusal(keys.getFirst());
-}
-}
+    void requireSortableKeys(Map<?, ?> map) {
+        List<String> keys = map.keySet().stream().map(Printer::str).toList();
+        if (ambiguous.containsAll(keys)
+                && keys.stream().map(String::length).distinct().count() > 1) {
+            throw refusal(keys.getFirst());
+        }
+    }
 
-/** Checks a key that is about to be looked up, and returns it. */
+    /** Checks a key that is about to be looked up, and returns it. */
     static Object forLookup(Map<?, ?> map, Object key) {
         if (Py.key(key) instanceof Long && !map.containsKey(key) && map.containsKey(key.toString())) {
             throw refusal(key.toString());

@@ -1,13 +1,14 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.AbstractMap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.Collections;
-import java.util.AbstractMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A dictionary whose keys are listed, and whose values are evaluated, on first use. The methods of {@link Map} fail on
  * an undefined value, as they do in Ansible's plugins; {@link #select} returns it.
@@ -50,7 +51,11 @@ final class LazyDict extends AbstractMap<Object, Object> {
             Map<Object, Object> listed = new LinkedHashMap<>();
             for (String key : source.keys().get()) {
                 evaluation.keyTypes().noteExternal(key);
-                listed.put(key, slots.getOrDefault(key, new Evaluation.Pending(() -> source.entries().apply(key))));
+                listed.put(
+                        key,
+                        slots.getOrDefault(
+                                key,
+                                new Evaluation.Pending(() -> source.entries().apply(key))));
             }
             slots = listed;
             unlisted = null;

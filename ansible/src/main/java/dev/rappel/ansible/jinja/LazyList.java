@@ -1,10 +1,11 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Collections;
 import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A list whose items are evaluated on first use. The methods of {@link List} fail on an undefined item, as they do in
  * Ansible's plugins; {@link #select} returns it.

@@ -1,14 +1,14 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
 import dev.rappel.engine.value.EmbeddedPosition;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Splits a template into tokens and applies whitespace control. */
 final class Lexer {
@@ -16,34 +16,38 @@ final class Lexer {
             + "|(?<number>0[xX][\\da-fA-F_]+|0[oO][0-7_]+|0[bB][01_]+|(?<!\\.)\\d[\\d_]*(?:\\.\\d[\\d_]*)?(?:[eE][-+]?\\d+)?|\\d+)"
             + "|//|\\*\\*|[=!<>]=|[-+*/%~\\[\\](){}<>=.:|,]");
     private static final Pattern NUMERIC_ESCAPE =
-Pattern.compile("[0-7]{1,3}|x\\p{XDigit}{2}|u\\p{XDigit}{4}|U000\\p{XDigit}{5}");
+            Pattern.compile("[0-7]{1,3}|x\\p{XDigit}{2}|u\\p{XDigit}{4}|U000\\p{XDigit}{5}");
 
-private final String text;
-private final EmbeddedPosition position;
-private final List<Token> tokens = new ArrayList<>();
-private Syntax syntax;
-private int at;
+    private final String text;
+    private final EmbeddedPosition position;
+    private final List<Token> tokens = new ArrayList<>();
+    private Syntax syntax;
+    private int at;
 
-/** Like Jinja, reads every kind of line break as a line feed. */
-Lexer(String source, EmbeddedPosition position, Syntax syntax) {
-int[] dropped = Pattern.compile("\r\n").matcher(source).results().mapToInt(MatchResult::start).toArray();
-Arrays.setAll(dropped, i -> dropped[i] - i);
-this.text = source.replace("\r\n", "\n").replace('\r', '\n');
-this.position = (from, to) -> position.span(sourceOffset(from, dropped), sourceOffset(to, dropped));
-this.syntax = syntax;
-}
+    /** Like Jinja, reads every kind of line break as a line feed. */
+    Lexer(String source, EmbeddedPosition position, Syntax syntax) {
+        int[] dropped = Pattern.compile("\r\n")
+                .matcher(source)
+                .results()
+                .mapToInt(MatchResult::start)
+                .toArray();
+        Arrays.setAll(dropped, i -> dropped[i] - i);
+        this.text = source.replace("\r\n", "\n").replace('\r', '\n');
+        this.position = (from, to) -> position.span(sourceOffset(from, dropped), sourceOffset(to, dropped));
+        this.syntax = syntax;
+    }
 
-private static int sourceOffset(int offset, int[] dropped) {
-int found = Arrays.binarySearch(dropped, offset);
-return offset + (found < 0 ? -found - 1 : found);
-}
+    private static int sourceOffset(int offset, int[] dropped) {
+        int found = Arrays.binarySearch(dropped, offset);
+        return offset + (found < 0 ? -found - 1 : found);
+    }
 
-/** Returns the syntax, including the header of a template that has been read. */
-Syntax syntax() {
-return syntax;
-}
+    /** Returns the syntax, including the header of a template that has been read. */
+    Syntax syntax() {
+        return syntax;
+    }
 
-List<Token> expression() {
+    List<Token> expression() {
         while (skipWhitespace()) {
             word(false);
         }
@@ -54,63 +58,71 @@ List<Token> expression() {
     /** Reads a template without its final newline. Ansible keeps backslashes in the print tags of playbook strings. */
     List<Token> template(boolean literalBackslashes) {
         header();
-List<Syntax.Tag> tags = Arrays.stream(Syntax.Tag.values())
-.sorted(Comparator.comparing(tag -> -syntax.start(tag).length())).toList();
-Matcher open = Pattern.compile(
-tags.stream().map(syntax::start).map(Pattern::quote).collect(Collectors.joining("|", "(", ")([-+]?)"))).matcher(text);
-while (open.find(at)) {
-Syntax.Tag tag = tags.stream().filter(t -> syntax.start(t).equals(open.group(1))).findFirst().orElseThrow();
-data(open.start(), open.group(2), tag != Syntax.Tag.VARIABLE);
-at = open.end();
-if (tag == Syntax.Tag.COMMENT) {
-Matcher end = find(endPattern(tag), "comment");
-close(end.end(), end.group(1), true);
-} else if (tag == Syntax.Tag.VARIABLE || !rawBlock()) {
-tag(tag, open.start(), literalBackslashes && tag == Syntax.Tag.VARIABLE);
-}
-}
-boolean dropNewline = text.endsWith("\n") && !syntax.isEnabled("keep_trailing_newline");
-data(Math.max(at, text.length() - (dropNewline ? 1 : 0)), "", false);
-add(Token.Kind.END, "", at);
-return tokens;
-}
+        List<Syntax.Tag> tags = Arrays.stream(Syntax.Tag.values())
+                .sorted(Comparator.comparing(tag -> -syntax.start(tag).length()))
+                .toList();
+        Matcher open = Pattern.compile(tags.stream()
+                        .map(syntax::start)
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("|", "(", ")([-+]?)")))
+                .matcher(text);
+        while (open.find(at)) {
+            Syntax.Tag tag = tags.stream()
+                    .filter(t -> syntax.start(t).equals(open.group(1)))
+                    .findFirst()
+                    .orElseThrow();
+            data(open.start(), open.group(2), tag != Syntax.Tag.VARIABLE);
+            at = open.end();
+            if (tag == Syntax.Tag.COMMENT) {
+                Matcher end = find(endPattern(tag), "comment");
+                close(end.end(), end.group(1), true);
+            } else if (tag == Syntax.Tag.VARIABLE || !rawBlock()) {
+                tag(tag, open.start(), literalBackslashes && tag == Syntax.Tag.VARIABLE);
+            }
+        }
+        boolean dropNewline = text.endsWith("\n") && !syntax.isEnabled("keep_trailing_newline");
+        data(Math.max(at, text.length() - (dropNewline ? 1 : 0)), "", false);
+        add(Token.Kind.END, "", at);
+        return tokens;
+    }
 
-private void header() {
-if (!text.startsWith(Syntax.HEADER)) {
-return;
-}
-int end = text.indexOf('\n');
-if (end < 0) {
-throw here(JinjaException.syntax("missing newline after the `#jinja2:` header"));
-}
-try {
-syntax = syntax.withHeader(text.substring(0, end));
-} catch (JinjaException e) {
-throw e.at(position.span(0, end));
-}
-at = end + 1;
-}
+    private void header() {
+        if (!text.startsWith(Syntax.HEADER)) {
+            return;
+        }
+        int end = text.indexOf('\n');
+        if (end < 0) {
+            throw here(JinjaException.syntax("missing newline after the `#jinja2:` header"));
+        }
+        try {
+            syntax = syntax.withHeader(text.substring(0, end));
+        } catch (JinjaException e) {
+            throw e.at(position.span(0, end));
+        }
+        at = end + 1;
+    }
 
-private Pattern endPattern(Syntax.Tag tag) {
-return Pattern.compile((tag == Syntax.Tag.VARIABLE ? "(-?)" : "([-+]?)") + Pattern.quote(syntax.end(tag)));
-}
+    private Pattern endPattern(Syntax.Tag tag) {
+        return Pattern.compile((tag == Syntax.Tag.VARIABLE ? "(-?)" : "([-+]?)") + Pattern.quote(syntax.end(tag)));
+    }
 
-/** Reads the rest of a raw block, if the open tag starts one. */
-private boolean rawBlock() {
-String blockStart = Pattern.quote(syntax.start(Syntax.Tag.BLOCK));
-String blockEnd = Pattern.quote(syntax.end(Syntax.Tag.BLOCK));
-Matcher raw = Pattern.compile("\\s*raw\\s*(?:-" + blockEnd + "\\s*|" + blockEnd + ")").matcher(text);
-if (!raw.region(at, text.length()).lookingAt()) {
-return false;
-}
-at = raw.end();
-Matcher end = find(Pattern.compile(blockStart + "([-+]?)\\s*endraw\\s*([-+]?)" + blockEnd), "raw block");
-data(end.start(), end.group(1), true);
-close(end.end(), end.group(2), true);
-return true;
-}
+    /** Reads the rest of a raw block, if the open tag starts one. */
+    private boolean rawBlock() {
+        String blockStart = Pattern.quote(syntax.start(Syntax.Tag.BLOCK));
+        String blockEnd = Pattern.quote(syntax.end(Syntax.Tag.BLOCK));
+        Matcher raw = Pattern.compile("\\s*raw\\s*(?:-" + blockEnd + "\\s*|" + blockEnd + ")")
+                .matcher(text);
+        if (!raw.region(at, text.length()).lookingAt()) {
+            return false;
+        }
+        at = raw.end();
+        Matcher end = find(Pattern.compile(blockStart + "([-+]?)\\s*endraw\\s*([-+]?)" + blockEnd), "raw block");
+        data(end.start(), end.group(1), true);
+        close(end.end(), end.group(2), true);
+        return true;
+    }
 
-private Matcher find(Pattern pattern, String what) {
+    private Matcher find(Pattern pattern, String what) {
         Matcher matcher = pattern.matcher(text);
         if (!matcher.find(at)) {
             throw here(JinjaException.syntax("unclosed " + what));
@@ -145,7 +157,7 @@ private Matcher find(Pattern pattern, String what) {
     }
 
     private void tag(Syntax.Tag tag, int start, boolean literalBackslashes) {
-boolean block = tag == Syntax.Tag.BLOCK;
+        boolean block = tag == Syntax.Tag.BLOCK;
         add(block ? Token.Kind.STATEMENT : Token.Kind.PRINT, "", start);
         Matcher end = endPattern(tag).matcher(text);
         int brackets = 0;
@@ -156,9 +168,10 @@ boolean block = tag == Syntax.Tag.BLOCK;
                 return;
             }
             brackets += "([{".indexOf(text.charAt(at)) >= 0 ? 1 : ")]}".indexOf(text.charAt(at)) >= 0 ? -1 : 0;
-word(literalBackslashes);
+            word(literalBackslashes);
         }
-        throw JinjaException.syntax("unclosed tag").at(position.span(start, start + syntax.start(tag).length()));
+        throw JinjaException.syntax("unclosed tag")
+                .at(position.span(start, start + syntax.start(tag).length()));
     }
 
     private boolean skipWhitespace() {
@@ -191,21 +204,23 @@ word(literalBackslashes);
             if (c == quote) {
                 return out.toString();
             }
-            if (c != '\\' || at == text.length()) { out.append(c == '\n' ? syntax.newline() : String.valueOf(c)); continue;
+            if (c != '\\' || at == text.length()) {
+                out.append(c == '\n' ? syntax.newline() : String.valueOf(c));
+                continue;
             }
             char escaped = text.charAt(at++);
             int known = "\\'\"ntrabfv".indexOf(escaped);
             Matcher numeric = NUMERIC_ESCAPE.matcher(text).region(at - 1, text.length());
-if (literalBackslashes) {
+            if (literalBackslashes) {
                 out.append(c).append(escaped);
             } else if (known >= 0) {
                 out.append("\\'\"\n\t\r\007\b\f\013".charAt(known));
             } else if (numeric.lookingAt()) {
-boolean octal = Character.isDigit(escaped);
-out.appendCodePoint(Integer.parseInt(numeric.group().substring(octal ? 0 : 1), octal ? 8 : 16));
-at = numeric.end();
-} else if ("xuUN\n".indexOf(escaped) >= 0 || escaped > 127) {
-throw here(JinjaException.unsupported("this escape sequence"));
+                boolean octal = Character.isDigit(escaped);
+                out.appendCodePoint(Integer.parseInt(numeric.group().substring(octal ? 0 : 1), octal ? 8 : 16));
+                at = numeric.end();
+            } else if ("xuUN\n".indexOf(escaped) >= 0 || escaped > 127) {
+                throw here(JinjaException.unsupported("this escape sequence"));
             } else {
                 out.append(c).append(escaped);
             }

@@ -1,17 +1,18 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** Filters for sequences. */
 final class ListFilters {
     private ListFilters() {}
@@ -20,30 +21,65 @@ final class ListFilters {
         filters.put("list", (value, _) -> Py.items(value));
         filters.put("length", (value, _) -> (long) Py.length(value));
         filters.put("count", filters.get("length"));
-        filters.put("first", (value, _) -> Py.length(value) == 0 ? new Py.Undefined("first") : Py.view(value).getFirst());
-        filters.put("last", (value, _) -> Py.length(value) == 0 ? new Py.Undefined("last") : Py.view(value).getLast());
-        filters.put("reverse", (value, _) -> value instanceof String ? Strings.join("", Py.items(value).reversed()) : Py.items(value).reversed());
-        filters.put("join", (value, arguments) -> Strings.join(
-                Printer.str(arguments.get("d", "")), Py.list(Py.items(value).stream().map(attribute(arguments)))));
-        filters.put("sum", (value, arguments) -> Py.items(value).stream().map(attribute(arguments))
-                .reduce(arguments.get("start", 0L), (sum, item) -> Operators.apply("+", sum, item, arguments.evaluation())));
+        filters.put(
+                "first",
+                (value, _) -> Py.length(value) == 0
+                        ? new Py.Undefined("first")
+                        : Py.view(value).getFirst());
+        filters.put(
+                "last",
+                (value, _) -> Py.length(value) == 0
+                        ? new Py.Undefined("last")
+                        : Py.view(value).getLast());
+        filters.put(
+                "reverse",
+                (value, _) -> value instanceof String
+                        ? Strings.join("", Py.items(value).reversed())
+                        : Py.items(value).reversed());
+        filters.put(
+                "join",
+                (value, arguments) -> Strings.join(
+                        Printer.str(arguments.get("d", "")),
+                        Py.list(Py.items(value).stream().map(attribute(arguments)))));
+        filters.put(
+                "sum",
+                (value, arguments) -> Py.items(value).stream()
+                        .map(attribute(arguments))
+                        .reduce(
+                                arguments.get("start", 0L),
+                                (sum, item) -> Operators.apply("+", sum, item, arguments.evaluation())));
         filters.put("sort", ListFilters::sort);
-        filters.put("min", (value, arguments) -> Py.items(value).stream().min(order(arguments)).orElse(new Py.Undefined("min")));
-        filters.put("max", (value, arguments) -> Py.items(value).stream().max(order(arguments)).orElse(new Py.Undefined("max")));
+        filters.put(
+                "min",
+                (value, arguments) ->
+                        Py.items(value).stream().min(order(arguments)).orElse(new Py.Undefined("min")));
+        filters.put(
+                "max",
+                (value, arguments) ->
+                        Py.items(value).stream().max(order(arguments)).orElse(new Py.Undefined("max")));
         filters.put("groupby", ListFilters::groupBy);
         filters.put("batch", ListFilters::batch);
         filters.put("flatten", (value, arguments) -> {
             Object levels = arguments.get("levels", Py.Constant.NONE);
-            return flatten(value, levels == Py.Constant.NONE ? Long.MAX_VALUE : Py.integer(levels), Py.isTrue(arguments.get("skip_nulls", true)));
+            return flatten(
+                    value,
+                    levels == Py.Constant.NONE ? Long.MAX_VALUE : Py.integer(levels),
+                    Py.isTrue(arguments.get("skip_nulls", true)));
         });
         filters.put("zip", (value, arguments) -> zip(operands(value, arguments), Optional.empty()));
-        filters.put("zip_longest", (value, arguments) -> zip(operands(value, arguments), Optional.of(arguments.keyword("fillvalue", Py.Constant.NONE))));
+        filters.put(
+                "zip_longest",
+                (value, arguments) ->
+                        zip(operands(value, arguments), Optional.of(arguments.keyword("fillvalue", Py.Constant.NONE))));
         filters.put("product", (value, arguments) -> product(operands(value, arguments)));
         filters.put("map", ListFilters::map);
         filters.put("select", (value, arguments) -> select(value, item -> item, arguments, true));
         filters.put("reject", (value, arguments) -> select(value, item -> item, arguments, false));
-        filters.put("selectattr", (value, arguments) -> select(value, path(arguments.get(""), arguments), arguments, true));
-        filters.put("rejectattr", (value, arguments) -> select(value, path(arguments.get(""), arguments), arguments, false));
+        filters.put(
+                "selectattr", (value, arguments) -> select(value, path(arguments.get(""), arguments), arguments, true));
+        filters.put(
+                "rejectattr",
+                (value, arguments) -> select(value, path(arguments.get(""), arguments), arguments, false));
     }
 
     static List<Object> operands(Object value, Arguments arguments) {
@@ -53,9 +89,13 @@ final class ListFilters {
     /** Stops at the shortest list, or at the longest if there is a filler. */
     static List<Object> zip(List<Object> iterables, Optional<Object> filler) {
         List<List<Object>> lists = iterables.stream().map(Py::items).toList();
-        int length = lists.stream().mapToInt(List::size).reduce(filler.isPresent() ? Math::max : Math::min).orElse(0);
-        return Py.list(IntStream.range(0, length).mapToObj(i ->
-                new Py.Tuple(Py.list(lists.stream().map(list -> i < list.size() ? list.get(i) : filler.orElseThrow())))));
+        int length = lists.stream()
+                .mapToInt(List::size)
+                .reduce(filler.isPresent() ? Math::max : Math::min)
+                .orElse(0);
+        return Py.list(IntStream.range(0, length)
+                .mapToObj(i -> new Py.Tuple(
+                        Py.list(lists.stream().map(list -> i < list.size() ? list.get(i) : filler.orElseThrow())))));
     }
 
     static List<Object> product(List<Object> iterables) {
@@ -63,8 +103,10 @@ final class ListFilters {
         for (Object iterable : iterables) {
             List<Object> items = Py.items(iterable);
             Budget.checkSize((double) rows.size() * items.size() * iterables.size());
-            rows = Py.list(rows.stream().flatMap(row -> items.stream().map(item ->
-                    new Py.Tuple(Py.list(Stream.concat(Py.items(row).stream(), Stream.of(item)))))));
+            rows = Py.list(rows.stream()
+                    .flatMap(row -> items.stream()
+                            .map(item ->
+                                    new Py.Tuple(Py.list(Stream.concat(Py.items(row).stream(), Stream.of(item)))))));
         }
         return rows;
     }
@@ -90,7 +132,8 @@ final class ListFilters {
         if (path == Py.Constant.NONE) {
             return item -> item;
         }
-        List<Object> keys = Py.list(Arrays.stream(Printer.str(path).split("\\.", -1)).map(part -> part.matches("\\d{1,9}") ? Long.valueOf(part) : part));
+        List<Object> keys = Py.list(Arrays.stream(Printer.str(path).split("\\.", -1))
+                .map(part -> part.matches("\\d{1,9}") ? Long.valueOf(part) : part));
         return item -> arguments.evaluation().read(Members.follow(item, keys, arguments.evaluation()));
     }
 
@@ -110,27 +153,40 @@ final class ListFilters {
     }
 
     private static Object sort(Object value, Arguments arguments) {
-        boolean reverse = arguments.flag("reverse");
+        boolean reverse = arguments.integer("reverse", 0) != 0;
         boolean caseSensitive = arguments.flag("case_sensitive");
         Object attributes = arguments.get("attribute", Py.Constant.NONE);
-        List<UnaryOperator<Object>> paths = (attributes instanceof String text ? Arrays.stream(text.split(",", -1)) : Stream.of(attributes))
-                .map(attribute -> path(attribute, arguments)).toList();
+        List<UnaryOperator<Object>> paths = (attributes instanceof String text
+                        ? Arrays.stream(text.split(",", -1))
+                        : Stream.of(attributes))
+                .map(attribute -> path(attribute, arguments))
+                .toList();
         if (value instanceof Map<?, ?> map) {
             arguments.evaluation().keyTypes().requireSortableKeys(map);
         }
-        return sorted(Py.items(value), item -> Py.list(paths.stream().map(path -> foldCase(path.apply(item), caseSensitive))), reverse);
+        return sorted(
+                Py.items(value),
+                item -> Py.list(paths.stream().map(path -> foldCase(path.apply(item), caseSensitive))),
+                reverse);
     }
 
     static List<Object> sorted(List<Object> items, UnaryOperator<Object> key, boolean reverse) {
         Comparator<Object> order = reverse ? (a, b) -> Py.compare(b, a) : Py::compare;
-        return Py.list(items.stream().map(item -> Map.entry(key.apply(item), item)).sorted(Map.Entry.comparingByKey(order)).map(Map.Entry::getValue));
+        return Py.list(items.stream()
+                .map(item -> Map.entry(key.apply(item), item))
+                .sorted(Map.Entry.comparingByKey(order))
+                .map(Map.Entry::getValue));
     }
 
     private static Object groupBy(Object value, Arguments arguments) {
         UnaryOperator<Object> attribute = path(arguments.get("attribute"), arguments);
         Map<Object, List<Object>> groups = new TreeMap<>(Py::compare);
-        Py.items(value).forEach(item -> groups.computeIfAbsent(foldCase(attribute.apply(item), false), _ -> new ArrayList<>()).add(item));
-        return Py.list(groups.values().stream().map(group -> new Py.Tuple(List.of(attribute.apply(group.getFirst()), group), List.of("grouper", "list"))));
+        Py.items(value)
+                .forEach(item -> groups.computeIfAbsent(foldCase(attribute.apply(item), false), _ -> new ArrayList<>())
+                        .add(item));
+        return Py.list(groups.values().stream()
+                .map(group ->
+                        new Py.Tuple(List.of(attribute.apply(group.getFirst()), group), List.of("grouper", "list"))));
     }
 
     private static Object batch(Object value, Arguments arguments) {
@@ -150,17 +206,21 @@ final class ListFilters {
         Optional<Object> attribute = arguments.keyword("attribute");
         if (attribute.isEmpty()) {
             String name = arguments.string("filter");
-            Plugins.Plugin filter = Plugins.findFilter(name).orElseThrow(() -> JinjaException.unsupported("the filter `" + name + "`"));
+            Plugins.Plugin filter =
+                    Plugins.findFilter(name).orElseThrow(() -> JinjaException.unsupported("the filter `" + name + "`"));
             return Py.list(lenientItems(value).map(bind(filter, arguments)));
         }
         Object fallback = arguments.keyword("default", Py.Constant.NONE);
-        return Py.list(lenientItems(value).map(path(arguments.read(attribute.get()), arguments))
+        return Py.list(lenientItems(value)
+                .map(path(arguments.read(attribute.get()), arguments))
                 .map(item -> item instanceof Py.Undefined && fallback != Py.Constant.NONE ? fallback : item));
     }
 
     private static Object select(Object value, UnaryOperator<Object> key, Arguments arguments, boolean keep) {
         String name = arguments.string("", "truthy");
-        UnaryOperator<Object> test = bind(Plugins.findTest(name).orElseThrow(() -> JinjaException.unsupported("the test `" + name + "`")), arguments);
+        UnaryOperator<Object> test = bind(
+                Plugins.findTest(name).orElseThrow(() -> JinjaException.unsupported("the test `" + name + "`")),
+                arguments);
         return Py.list(lenientItems(value).filter(item -> Py.isTrue(test.apply(key.apply(item))) == keep));
     }
 

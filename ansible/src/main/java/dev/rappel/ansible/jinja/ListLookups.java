@@ -1,11 +1,12 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** Lookups that rearrange their terms. */
 final class ListLookups {
     private ListLookups() {}
@@ -15,12 +16,18 @@ final class ListLookups {
         lookups.put("items", (terms, _) -> spread(terms));
         lookups.put("indexed_items", (terms, _) -> {
             List<Object> items = spread(terms);
-            return Py.list(IntStream.range(0, items.size()).mapToObj(i -> new Py.Tuple(List.of((long) i, items.get(i)))));
+            return Py.list(
+                    IntStream.range(0, items.size()).mapToObj(i -> new Py.Tuple(List.of((long) i, items.get(i)))));
         });
-        lookups.put("dict", (terms, _) -> Py.list(terms.stream().flatMap(term -> DictFilters.toItems(term, "key", "value").stream())));
+        lookups.put(
+                "dict",
+                (terms, _) ->
+                        Py.list(terms.stream().flatMap(term -> DictFilters.toItems(term, "key", "value").stream())));
         lookups.put("nested", (terms, _) -> nested(requireSome(terms)));
-        lookups.put("together", (terms, _) -> Py.list(
-                ListFilters.zip(requireSome(terms), Optional.of(Py.Constant.NONE)).stream().map(ListLookups::spread)));
+        lookups.put(
+                "together",
+                (terms, _) -> Py.list(ListFilters.zip(requireSome(terms), Optional.of(Py.Constant.NONE)).stream()
+                        .map(ListLookups::spread)));
         lookups.put("subelements", (terms, _) -> subelements(terms));
         for (String name : List.of("flattened", "community.general.flattened")) {
             lookups.put(name, (terms, _) -> flattened(terms));
@@ -29,7 +36,9 @@ final class ListLookups {
 
     /** Replaces each list among the items by its elements. */
     private static List<Object> spread(Object items) {
-        return Py.list(Py.items(items).stream().flatMap(item -> item instanceof List<?> list && !(item instanceof Py.Range) ? list.stream() : Stream.of(item)));
+        return Py.list(Py.items(items).stream()
+                .flatMap(item ->
+                        item instanceof List<?> list && !(item instanceof Py.Range) ? list.stream() : Stream.of(item)));
     }
 
     private static List<Object> requireSome(List<Object> terms) {
@@ -59,7 +68,10 @@ final class ListLookups {
             if (item instanceof String text && (text.equals("None") || text.equals("null"))) {
                 break;
             }
-            flat.addAll(item instanceof List ? flattened(Py.items(item)) : List.of(item instanceof String text ? text.strip() : item));
+            flat.addAll(
+                    item instanceof List
+                            ? flattened(Py.items(item))
+                            : List.of(item instanceof String text ? text.strip() : item));
         }
         return flat;
     }
@@ -70,12 +82,15 @@ final class ListLookups {
         }
         Object parents = terms.getFirst();
         List<String> path = List.of(Py.string(terms.get(1)).split("\\.", -1));
-        boolean skipMissing = terms.size() == 3 && Py.entry(terms.get(2), "skip_missing").filter(ScalarFilters::isYes).isPresent();
+        boolean skipMissing = terms.size() == 3
+                && Py.entry(terms.get(2), "skip_missing")
+                        .filter(ScalarFilters::isYes)
+                        .isPresent();
         List<Object> pairs = new ArrayList<>();
         if (parents instanceof Map && isSkipped(parents)) {
             return pairs;
         }
-        for (Object parent : parents instanceof Map<?, ?> map ? map.values() : Py.items(parents)) {
+        for (Object parent : DictFilters.members(parents)) {
             if (!isSkipped(parent)) {
                 Map<Object, Object> rest = Py.dict(parent);
                 detach(rest, path, skipMissing).forEach(child -> pairs.add(new Py.Tuple(List.of(rest, child))));

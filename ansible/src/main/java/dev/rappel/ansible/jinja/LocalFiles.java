@@ -1,25 +1,26 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentHashMap;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.EmbeddedPosition;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.Vault;
-import dev.rappel.engine.value.EmbeddedPosition;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
 /** Finds, reads and renders files on the controller. It is thread-safe, and reads a file again once it has changed. */
 public final class LocalFiles {
     static final String VAULT_HEADER = "$ANSIBLE_VAULT;";
@@ -46,8 +47,10 @@ public final class LocalFiles {
             return Optional.empty();
         }
         Stream<Path> candidates = name.startsWith("/") || name.startsWith("~")
-                ? Stream.of(Path.of(PathFilters.expandHome(name)).toAbsolutePath().normalize())
-                : searchPath.stream().map(directory -> directory.toAbsolutePath().normalize())
+                ? Stream.of(
+                        Path.of(PathFilters.expandHome(name)).toAbsolutePath().normalize())
+                : searchPath.stream()
+                        .map(directory -> directory.toAbsolutePath().normalize())
                         .flatMap(directory -> Stream.of(directory.resolve(subdirectory), directory))
                         .map(directory -> directory.resolve(name));
         return candidates.filter(Files::exists).findFirst();
@@ -98,14 +101,21 @@ public final class LocalFiles {
         SourceText source = read(file);
         return templates.computeIfAbsent(
                 new TemplateKey(source, syntax, included),
-                _ -> new JinjaTemplate(JinjaTemplate.Kind.FILE, source.text(), EmbeddedPosition.verbatim(source.all()), syntax, included));
+                _ -> new JinjaTemplate(
+                        JinjaTemplate.Kind.FILE,
+                        source.text(),
+                        EmbeddedPosition.verbatim(source.all()),
+                        syntax,
+                        included));
     }
 
     private SourceText read(Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             Content cached = contents.get(file);
-            if (cached != null && cached.modified().equals(attributes.lastModifiedTime()) && cached.size() == attributes.size()) {
+            if (cached != null
+                    && cached.modified().equals(attributes.lastModifiedTime())
+                    && cached.size() == attributes.size()) {
                 return cached.source();
             }
             if (!attributes.isRegularFile()) {
@@ -132,7 +142,8 @@ public final class LocalFiles {
         }
         return SourceText.decrypted(
                 file.toString(),
-                vault.decryptValue(text).orElseThrow(() -> JinjaException.unreadable(
-                        "cannot decrypt " + file + ": " + vault.valueFailureReason())));
+                vault.decryptValue(text)
+                        .orElseThrow(() -> JinjaException.unreadable(
+                                "cannot decrypt " + file + ": " + vault.valueFailureReason())));
     }
 }

@@ -1,11 +1,12 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.HashMap;
-import dev.rappel.engine.text.SourceSpan;
-import dev.rappel.engine.value.Value;
+
 /** The lookup plugins. Those that run commands, write files or use the network are not supported. */
 public final class Lookups {
     @FunctionalInterface
@@ -47,7 +48,8 @@ public final class Lookups {
                 use,
                 true);
         return items instanceof Binding.Known(Value.Secret secret) && secret.reveal() instanceof Value.ListValue list
-                ? new Binding.Known(new Value.ListValue(list.items().stream().<Value>map(Value.Secret::new).toList()))
+                ? new Binding.Known(new Value.ListValue(
+                        list.items().stream().<Value>map(Value.Secret::new).toList()))
                 : items;
     }
 

@@ -1,8 +1,9 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
+
 /** A running {@code for} loop. As in Jinja, it looks ahead only as far as the attributes of {@code loop} require. */
 final class Loop {
     private final List<?> source;

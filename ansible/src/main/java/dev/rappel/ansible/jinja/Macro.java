@@ -2,6 +2,7 @@ package dev.rappel.ansible.jinja;
 
 import java.util.List;
 import java.util.Map;
+
 /** A macro with the scope in which it was defined. */
 record Macro(List<String> parameters, Map<String, Expr> defaults, StatementParser.Statement body, Scope closure)
         implements Py.Callable {
@@ -10,7 +11,8 @@ record Macro(List<String> parameters, Map<String, Expr> defaults, StatementParse
         return closure.evaluation().call(() -> {
             Scope scope = closure.child();
             for (String parameter : parameters) {
-                scope.locals().put(parameter, arguments.optional(parameter).orElseGet(() -> fallback(parameter, scope)));
+                scope.locals()
+                        .put(parameter, arguments.optional(parameter).orElseGet(() -> fallback(parameter, scope)));
             }
             return Output.capture(body, scope);
         });

@@ -1,6 +1,7 @@
 package dev.rappel.ansible.jinja;
 
 import java.math.BigInteger;
+
 /** The generator MT19937, seeded and sampled as in Python's {@code random}. */
 final class MersenneTwister {
     private static final int SIZE = 624;
@@ -18,7 +19,9 @@ final class MersenneTwister {
         int at = 1;
         for (int round = 0; round < Math.max(SIZE, words); round++) {
             int word = round % words;
-            state[at] = (state[at] ^ (mixPrevious(at) * 1_664_525)) + seed.shiftRight(word * Integer.SIZE).intValue() + word;
+            state[at] = (state[at] ^ (mixPrevious(at) * 1_664_525))
+                    + seed.shiftRight(word * Integer.SIZE).intValue()
+                    + word;
             at = advance(at);
         }
         for (int round = 1; round < SIZE; round++) {
@@ -31,7 +34,8 @@ final class MersenneTwister {
     static MersenneTwister seededWith(String text) {
         byte[] bytes = EncodingFilters.bytes(text);
         byte[] hash = EncodingFilters.digest("sha512").digest(bytes);
-        return new MersenneTwister(new BigInteger(1, bytes).shiftLeft(hash.length * Byte.SIZE).or(new BigInteger(1, hash)));
+        return new MersenneTwister(
+                new BigInteger(1, bytes).shiftLeft(hash.length * Byte.SIZE).or(new BigInteger(1, hash)));
     }
 
     /** Returns a number from 0 to {@code bound - 1}. */
@@ -41,7 +45,8 @@ final class MersenneTwister {
         }
         int bits = Long.SIZE - Long.numberOfLeadingZeros(bound);
         while (true) {
-            long candidate = bits <= Integer.SIZE ? nextWord() >>> (Integer.SIZE - bits)
+            long candidate = bits <= Integer.SIZE
+                    ? nextWord() >>> (Integer.SIZE - bits)
                     : nextWord() | (nextWord() >>> (Long.SIZE - bits) << Integer.SIZE);
             if (candidate < bound) {
                 return candidate;

@@ -1,15 +1,16 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
+import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.math.BigInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * An IPv4 or IPv6 address with a prefix length.
  *
@@ -24,7 +25,8 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
     static Optional<Network> parse(String text) {
         String[] parts = text.split("/", 2);
         boolean numeric = parts[0].matches("[\\d.]+");
-        if ((numeric && !IPV4.matcher(parts[0]).matches()) || (parts[0].contains(":") && parts[0].matches("[\\p{XDigit}:]+\\.[\\d.]+"))) {
+        if ((numeric && !IPV4.matcher(parts[0]).matches())
+                || (parts[0].contains(":") && parts[0].matches("[\\p{XDigit}:]+\\.[\\d.]+"))) {
             if (parts[0].matches("[1-9]\\d*(\\.(0|[1-9]\\d*)){3,}")) {
                 return Optional.empty();
             }
@@ -39,7 +41,9 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
             return Optional.of(new Network(address, bits, bits, false));
         }
         if (parts[1].matches("\\d{1,9}")) {
-            return Optional.of(Integer.parseInt(parts[1])).filter(prefix -> prefix <= bits).map(prefix -> new Network(address, bits, prefix, true));
+            return Optional.of(Integer.parseInt(parts[1]))
+                    .filter(prefix -> prefix <= bits)
+                    .map(prefix -> new Network(address, bits, prefix, true));
         }
         return Optional.of(parse(parts[1])
                 .map(mask -> new Network(address, bits, mask.address().bitCount(), true))
@@ -49,7 +53,9 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
 
     private static Optional<BigInteger> parseIpv6(String text) {
         String[] halves = text.split("::", -1);
-        List<List<String>> groups = Arrays.stream(halves).map(half -> half.isEmpty() ? List.<String>of() : List.of(half.split(":", -1))).toList();
+        List<List<String>> groups = Arrays.stream(halves)
+                .map(half -> half.isEmpty() ? List.<String>of() : List.of(half.split(":", -1)))
+                .toList();
         int missing = 8 - groups.stream().mapToInt(List::size).sum();
         if (halves.length > 2 || (halves.length == 1 ? missing != 0 : missing < 1)) {
             return Optional.empty();
@@ -57,11 +63,17 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
         List<String> all = new ArrayList<>(groups.getFirst());
         all.addAll(Collections.nCopies(missing, "0"));
         all.addAll(halves.length == 2 ? groups.getLast() : List.of());
-        return all.stream().allMatch(group -> group.matches("\\p{XDigit}{1,4}")) ? Optional.of(join(all.toArray(String[]::new), 16, 16)) : Optional.empty();
+        return all.stream().allMatch(group -> group.matches("\\p{XDigit}{1,4}"))
+                ? Optional.of(join(all.toArray(String[]::new), 16, 16))
+                : Optional.empty();
     }
 
     private static BigInteger join(String[] groups, int radix, int groupBits) {
-        return Arrays.stream(groups).map(group -> new BigInteger(group, radix)).reduce(BigInteger.ZERO, (high, low) -> high.shiftLeft(groupBits).or(low));
+        return Arrays.stream(groups)
+                .map(group -> new BigInteger(group, radix))
+                .reduce(
+                        BigInteger.ZERO,
+                        (high, low) -> high.shiftLeft(groupBits).or(low));
     }
 
     int version() {
@@ -98,14 +110,18 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
             throw JinjaException.unsupported("an IPv6 address that embeds an IPv4 address");
         }
         String text = split(value, 16, 16, ":");
-        return ZERO_GROUPS.matcher(text).results()
+        return ZERO_GROUPS
+                .matcher(text)
+                .results()
                 .max(Comparator.comparing(run -> run.group().replace(":", "").length()))
-                .map(run -> text.substring(0, run.start()) + "::" + text.substring(run.end())).orElse(text);
+                .map(run -> text.substring(0, run.start()) + "::" + text.substring(run.end()))
+                .orElse(text);
     }
 
     private String split(BigInteger value, int radix, int groupBits, String separator) {
         return IntStream.rangeClosed(1, bits / groupBits)
-                .mapToObj(i -> Integer.toString(value.shiftRight(bits - i * groupBits).intValue() & ((1 << groupBits) - 1), radix))
+                .mapToObj(i -> Integer.toString(
+                        value.shiftRight(bits - i * groupBits).intValue() & ((1 << groupBits) - 1), radix))
                 .collect(Collectors.joining(separator));
     }
 }

@@ -1,26 +1,26 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Set;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Arithmetic, concatenation and comparison. */
 final class Operators {
     private static final MathContext EXACT_ENOUGH = new MathContext(120);
 
-private Operators() {}
+    private Operators() {}
 
     static boolean compare(String operator, Object first, Object second, Evaluation evaluation) {
         Object left = evaluation.budget().charge(evaluation.read(first));
         Object right = evaluation.budget().charge(evaluation.read(second));
         boolean lenient = evaluation.isLenient();
-if (!lenient && Py.isNumber(left) != Py.isNumber(right)) {
-evaluation.keyTypes().requireCertain(Py.isNumber(left) ? right : left);
-}
+        if (!lenient && Py.isNumber(left) != Py.isNumber(right)) {
+            evaluation.keyTypes().requireCertain(Py.isNumber(left) ? right : left);
+        }
         return switch (operator) {
             case "==" -> {
                 if (lenient && (left instanceof Py.Undefined || right instanceof Py.Undefined)) {
@@ -59,21 +59,23 @@ evaluation.keyTypes().requireCertain(Py.isNumber(left) ? right : left);
                 throw JinjaException.badValue("division by zero");
             }
             if (x instanceof Long a && y instanceof Long b && !(operator.equals("**") && b < 0)) {
-return operator.equals("/") ? (Object) divide(a, b) : (Object) integers(operator, a, b);
-}
+                return operator.equals("/") ? (Object) divide(a, b) : (Object) integers(operator, a, b);
+            }
             return Py.finite(decimals(operator, x.doubleValue(), y.doubleValue()));
         }
         if (operator.equals("+") && left instanceof String a && right instanceof String b) {
             return a + b;
         }
-        if (operator.equals("+") && Set.of("list", "tuple").contains(Py.type(left)) && Py.type(left).equals(Py.type(right))) {
-List<Object> items = Py.list(Stream.concat(Py.view(left).stream(), Py.view(right).stream()));
-return left instanceof Py.Tuple ? new Py.Tuple(items) : items;
-}
-if (operator.equals("*") && left instanceof Long count) {
-return repeat(right, count);
-}
-if (operator.equals("*") && right instanceof Long count) {
+        if (operator.equals("+")
+                && Set.of("list", "tuple").contains(Py.type(left))
+                && Py.type(left).equals(Py.type(right))) {
+            List<Object> items = Py.list(Stream.concat(Py.view(left).stream(), Py.view(right).stream()));
+            return left instanceof Py.Tuple ? new Py.Tuple(items) : items;
+        }
+        if (operator.equals("*") && left instanceof Long count) {
+            return repeat(right, count);
+        }
+        if (operator.equals("*") && right instanceof Long count) {
             return repeat(left, count);
         }
         if (operator.equals("%") && left instanceof String format) {
@@ -104,7 +106,7 @@ if (operator.equals("*") && right instanceof Long count) {
             case "%" -> Math.floorMod(a, b);
             default -> {
                 if (b > Long.SIZE) {
-throw JinjaException.overflow();
+                    throw JinjaException.overflow();
                 }
                 yield BigInteger.valueOf(a).pow((int) b).longValueExact();
             }
@@ -125,20 +127,22 @@ throw JinjaException.overflow();
         };
     }
 
-/** Rounds once, as Python does; converting the operands first would round them too. */
-private static double divide(long a, long b) {
-double quotient = BigDecimal.valueOf(a).divide(BigDecimal.valueOf(b), EXACT_ENOUGH).doubleValue();
-return Math.copySign(quotient, (double) a / b);
-}
+    /** Rounds once, as Python does; converting the operands first would round them too. */
+    private static double divide(long a, long b) {
+        double quotient = BigDecimal.valueOf(a)
+                .divide(BigDecimal.valueOf(b), EXACT_ENOUGH)
+                .doubleValue();
+        return Math.copySign(quotient, (double) a / b);
+    }
 
-/** Computes only the powers that can be rounded correctly, because math libraries differ in the last digit. */
-static double power(double base, double exponent) {
-if (exponent == 0.5 && base >= 0) {
-return Math.sqrt(base);
-}
-if (exponent != Math.rint(exponent) || Math.abs(exponent) > 999 || (base == 0 && exponent < 0)) {
-throw JinjaException.unsupported("this exponent");
-}
-return Py.finite(Py.exact(base).pow((int) exponent, EXACT_ENOUGH).doubleValue());
-}
+    /** Computes only the powers that can be rounded correctly, because math libraries differ in the last digit. */
+    static double power(double base, double exponent) {
+        if (exponent == 0.5 && base >= 0) {
+            return Math.sqrt(base);
+        }
+        if (exponent != Math.rint(exponent) || Math.abs(exponent) > 999 || (base == 0 && exponent < 0)) {
+            throw JinjaException.unsupported("this exponent");
+        }
+        return Py.finite(Py.exact(base).pow((int) exponent, EXACT_ENOUGH).doubleValue());
+    }
 }

@@ -1,11 +1,12 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /** Collects output. As in Ansible, a single item keeps its type and several are concatenated. */
 final class Output {
     private record Item(Object value, SourceSpan span) {}
@@ -68,7 +69,8 @@ final class Output {
             return copy;
         }
         if (value instanceof List<?> list && !(value instanceof Py.Range)) {
-            return Py.list(list.stream().filter(item -> item != Py.Constant.OMIT).map(item -> normalize(item, evaluation)));
+            return Py.list(
+                    list.stream().filter(item -> item != Py.Constant.OMIT).map(item -> normalize(item, evaluation)));
         }
         return value;
     }

@@ -1,12 +1,13 @@
 package dev.rappel.ansible.jinja;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
+
 /** Filters and tests for paths. Those that query the file system see the controller's. */
 final class PathFilters {
     private PathFilters() {}
@@ -15,18 +16,29 @@ final class PathFilters {
         filters.put("basename", (value, _) -> basename(Py.string(value)));
         filters.put("dirname", (value, _) -> dirname(Py.string(value)));
         filters.put("splitext", (value, _) -> splitExtension(Py.string(value)));
-        filters.put("path_join", (value, _) -> value instanceof String ? value
-                : Py.items(value).stream().map(Py::string).reduce(PathFilters::join).orElseThrow(() -> JinjaException.badValue("the list is empty")));
+        filters.put(
+                "path_join",
+                (value, _) -> value instanceof String
+                        ? value
+                        : Py.items(value).stream()
+                                .map(Py::string)
+                                .reduce(PathFilters::join)
+                                .orElseThrow(() -> JinjaException.badValue("the list is empty")));
         filters.put("normpath", (value, _) -> normalize(Py.string(value)));
         filters.put("expanduser", (value, arguments) -> {
             String path = Py.string(value);
             if (path.matches("(?s)~[^/].*")) {
                 throw JinjaException.unsupported("the home directory of another user");
             }
-            return expandHome(path, arguments.evaluation().context().environment().apply("HOME"));
+            return expandHome(
+                    path, arguments.evaluation().context().environment().apply("HOME"));
         });
-        filters.put("realpath", (value, _) -> realPath(path(value).toAbsolutePath()).toString());
-        filters.put("fileglob", (value, arguments) -> Glob.files(Py.string(value), arguments.evaluation().budget()));
+        filters.put(
+                "realpath", (value, _) -> realPath(path(value).toAbsolutePath()).toString());
+        filters.put(
+                "fileglob",
+                (value, arguments) ->
+                        Glob.files(Py.string(value), arguments.evaluation().budget()));
         addTest(tests, "abs", "is_abs", Path::isAbsolute);
         addTest(tests, "file", "is_file", Files::isRegularFile);
         addTest(tests, "directory", "is_dir", Files::isDirectory);
@@ -65,7 +77,9 @@ final class PathFilters {
         if (!path.equals("~") && !path.startsWith("~/")) {
             return path;
         }
-        String expanded = Strings.strip(home.orElseGet(() -> System.getProperty("user.home")), c -> c == '/', false, true) + path.substring(1);
+        String expanded =
+                Strings.strip(home.orElseGet(() -> System.getProperty("user.home")), c -> c == '/', false, true)
+                        + path.substring(1);
         return expanded.isEmpty() ? "/" : expanded;
     }
 

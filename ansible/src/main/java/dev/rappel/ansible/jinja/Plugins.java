@@ -1,9 +1,10 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Map;
-import java.util.Set;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+
 /** Finds filters and tests by name, and decides how they treat undefined input. */
 final class Plugins {
     @FunctionalInterface
@@ -41,29 +42,33 @@ final class Plugins {
     }
 
     static Optional<Plugin> findFilter(String qualifiedName) {
-String name = shortName(qualifiedName);
-Optional<Plugin> found = switch (name) {
-case "default", "d" -> Optional.of(Plugins::applyDefault);
-case "mandatory" -> Optional.of(Plugins::requireDefined);
-default -> Optional.ofNullable(FILTERS.get(name)).map(filter -> onDefinedInput(filter, READ_AS_WRITTEN.contains(name)));
-};
-return found.map(filter -> (input, arguments) -> arguments.invoke(_ -> {
-Object result = filter.apply(input, arguments);
-return result instanceof Py.Range ? Py.items(result) : result;
-}));
-}
+        String name = shortName(qualifiedName);
+        Optional<Plugin> found = switch (name) {
+            case "default", "d" -> Optional.of(Plugins::applyDefault);
+            case "mandatory" -> Optional.of(Plugins::requireDefined);
+            default ->
+                Optional.ofNullable(FILTERS.get(name))
+                        .map(filter -> onDefinedInput(filter, READ_AS_WRITTEN.contains(name)));
+        };
+        return found.map(filter -> (input, arguments) -> arguments.invoke(_ -> {
+            Object result = filter.apply(input, arguments);
+            return result instanceof Py.Range ? Py.items(result) : result;
+        }));
+    }
 
-static Optional<Plugin> findTest(String qualifiedName) {
-String name = shortName(qualifiedName);
-Optional<Plugin> found = switch (name) {
-case "defined" -> Optional.of((input, _) -> isDefined(input));
-case "undefined" -> Optional.of((input, _) -> !isDefined(input));
-default -> Optional.ofNullable(TESTS.get(name)).map(test -> (input, arguments) -> test.apply(arguments.read(input), arguments));
-};
-return found.map(test -> (input, arguments) -> arguments.invoke(_ -> test.apply(input, arguments)));
-}
+    static Optional<Plugin> findTest(String qualifiedName) {
+        String name = shortName(qualifiedName);
+        Optional<Plugin> found = switch (name) {
+            case "defined" -> Optional.of((input, _) -> isDefined(input));
+            case "undefined" -> Optional.of((input, _) -> !isDefined(input));
+            default ->
+                Optional.ofNullable(TESTS.get(name))
+                        .map(test -> (input, arguments) -> test.apply(arguments.read(input), arguments));
+        };
+        return found.map(test -> (input, arguments) -> arguments.invoke(_ -> test.apply(input, arguments)));
+    }
 
-private static boolean isDefined(Object value) {
+    private static boolean isDefined(Object value) {
         return !(value instanceof Py.Undefined) && value != Py.Constant.NO_ELSE;
     }
 
@@ -84,16 +89,20 @@ private static boolean isDefined(Object value) {
         if (!(arguments.get("boolean", false) instanceof Boolean replaceFalse)) {
             throw JinjaException.badValue("the second argument of `default` must be a boolean");
         }
-        return input instanceof Py.Undefined || (replaceFalse && !arguments.evaluation().isTrue(input)) ? fallback : input;
+        return input instanceof Py.Undefined
+                        || (replaceFalse && !arguments.evaluation().isTrue(input))
+                ? fallback
+                : input;
     }
 
     private static Object requireDefined(Object input, Arguments arguments) {
         Object message = arguments.get("msg", Py.Constant.NONE);
         if (input instanceof Py.Undefined(String name)) {
             throw JinjaException.badValue(
-                    message == Py.Constant.NONE ? "the mandatory variable `" + name + "` is undefined" : Printer.str(message));
+                    message == Py.Constant.NONE
+                            ? "the mandatory variable `" + name + "` is undefined"
+                            : Printer.str(message));
         }
         return input;
     }
-
 }

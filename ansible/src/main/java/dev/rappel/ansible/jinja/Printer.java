@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Python's {@code str} and {@code repr}. */
@@ -13,9 +12,9 @@ final class Printer {
 
     static String str(Object value) {
         if (value == Py.Constant.NO_ELSE) {
-return "";
-}
-return value instanceof String text ? text : repr(value);
+            return "";
+        }
+        return value instanceof String text ? text : repr(value);
     }
 
     static String repr(Object value) {
@@ -26,7 +25,7 @@ return value instanceof String text ? text : repr(value);
             case Double number -> decimal(number);
             case Py.Constant constant when constant == Py.Constant.NONE -> "None";
             case Py.Range _ -> throw JinjaException.unsupported("printing a range");
-case Py.Tuple tuple ->
+            case Py.Tuple tuple ->
                 tuple.stream()
                         .map(Printer::repr)
                         .collect(Collectors.joining(", ", "(", tuple.size() == 1 ? ",)" : ")"));
@@ -81,5 +80,4 @@ case Py.Tuple tuple ->
             default -> c == ' ' || !Character.isSpaceChar(c);
         };
     }
-
 }

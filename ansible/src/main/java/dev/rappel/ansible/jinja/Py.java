@@ -1,7 +1,5 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -10,89 +8,91 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Python's data model over String, Long, Double, Boolean, List, Map and the types declared here. */
 final class Py {
     enum Constant {
-NONE,
-OMIT,
-/** The result of a false inline {@code if} without {@code else}, which is false and prints as nothing. */
-NO_ELSE
-}
+        NONE,
+        OMIT,
+        /** The result of a false inline {@code if} without {@code else}, which is false and prints as nothing. */
+        NO_ELSE
+    }
 
-record Undefined(String name) {}
+    record Undefined(String name) {}
 
-@FunctionalInterface
+    @FunctionalInterface
     interface Callable {
         Object call(Arguments arguments);
     }
 
     /** An immutable sequence that is not equal to a list. */
-abstract static sealed class Frozen extends AbstractList<Object> permits Tuple, Range {
-private final List<Object> items;
+    abstract static sealed class Frozen extends AbstractList<Object> permits Tuple, Range {
+        private final List<Object> items;
 
-Frozen(List<Object> items) {
-this.items = items;
-}
+        Frozen(List<Object> items) {
+            this.items = items;
+        }
 
-@Override
-public Object get(int index) {
-return items.get(index);
-}
+        @Override
+        public Object get(int index) {
+            return items.get(index);
+        }
 
-@Override
-public int size() {
-return items.size();
-}
-}
+        @Override
+        public int size() {
+            return items.size();
+        }
+    }
 
-static final class Tuple extends Frozen {
-/** The attribute names of the items, if this is a named tuple. */
-final List<String> names;
+    static final class Tuple extends Frozen {
+        /** The attribute names of the items, if this is a named tuple. */
+        final List<String> names;
 
-Tuple(List<Object> items) {
-this(items, List.of());
-}
+        Tuple(List<Object> items) {
+            this(items, List.of());
+        }
 
-Tuple(List<Object> items, List<String> names) {
-super(items);
-this.names = names;
-}
-}
+        Tuple(List<Object> items, List<String> names) {
+            super(items);
+            this.names = names;
+        }
+    }
 
-static final class Range extends Frozen {
-Range(List<Object> items) {
-super(items);
-}
-}
+    static final class Range extends Frozen {
+        Range(List<Object> items) {
+            super(items);
+        }
+    }
 
-private Py() {}
+    private Py() {}
 
-static Object defined(Object value) {
-if (value instanceof Undefined undefined) {
-throw JinjaException.of(undefined);
-}
-return value;
-}
+    static Object defined(Object value) {
+        if (value instanceof Undefined undefined) {
+            throw JinjaException.of(undefined);
+        }
+        return value;
+    }
 
-static Object orNone(@Nullable Object value) {
-return value == null ? Constant.NONE : value;
-}
+    static Object orNone(@Nullable Object value) {
+        return value == null ? Constant.NONE : value;
+    }
 
-static String type(Object value) {
+    static String type(Object value) {
         return switch (defined(value)) {
             case String _ -> "str";
             case Long _ -> "int";
             case Double _ -> "float";
             case Boolean _ -> "bool";
             case Tuple _ -> "tuple";
-case Range _ -> "range";
+            case Range _ -> "range";
             case List<?> _ -> "list";
             case Map<?, ?> _ -> "dict";
             case Constant constant when constant == Constant.NONE -> "NoneType";
-case Constant constant when constant == Constant.OMIT -> "omit";
+            case Constant constant when constant == Constant.OMIT -> "omit";
             default -> "an object";
         };
     }
@@ -101,14 +101,15 @@ case Constant constant when constant == Constant.OMIT -> "omit";
         return JinjaException.badValue("expected " + what + ", got " + type(value));
     }
 
-    static boolean isTrue(Object value) { return switch (defined(value)) {
+    static boolean isTrue(Object value) {
+        return switch (defined(value)) {
             case Boolean truth -> truth;
             case Number number -> number.doubleValue() != 0;
             case String text -> !text.isEmpty();
             case Constant constant -> constant == Constant.OMIT;
             case List<?> list -> !list.isEmpty();
-case Map<?, ?> map -> !map.isEmpty();
-default -> true;
+            case Map<?, ?> map -> !map.isEmpty();
+            default -> true;
         };
     }
 
@@ -160,7 +161,7 @@ default -> true;
     static List<Object> items(Object value) {
         return switch (value) {
             case List<?> list -> new ArrayList<>(list);
-            
+
             case Map<?, ?> map -> new ArrayList<>(map.keySet());
             case String text -> list(text.codePoints().mapToObj(Character::toString));
             default -> throw expected("an iterable", value);
@@ -168,44 +169,44 @@ default -> true;
     }
 
     /** Returns a view of the items of an iterable, which are evaluated on access and may be undefined. */
-static List<?> view(Object value) {
-if (value instanceof LazyList lazy) {
-return new AbstractList<>() {
-@Override
-public Object get(int index) {
-return lazy.peek(index);
-}
+    static List<?> view(Object value) {
+        if (value instanceof LazyList lazy) {
+            return new AbstractList<>() {
+                @Override
+                public Object get(int index) {
+                    return lazy.peek(index);
+                }
 
-@Override
-public int size() {
-return lazy.size();
-}
-};
-}
-return value instanceof List<?> list ? list : items(value);
-}
+                @Override
+                public int size() {
+                    return lazy.size();
+                }
+            };
+        }
+        return value instanceof List<?> list ? list : items(value);
+    }
 
-static int length(Object value) {
-return value instanceof Map<?, ?> map ? map.size() : view(value).size();
-}
+    static int length(Object value) {
+        return value instanceof Map<?, ?> map ? map.size() : view(value).size();
+    }
 
-/** Returns a dictionary's entry without evaluating the others. */
-static Optional<Object> entry(Object dict, Object key) {
-if (dict instanceof Map<?, ?> map) {
-return Optional.ofNullable(map.get(KeyTypes.forLookup(map, key)));
-}
-throw expected("a dictionary", dict);
-}
+    /** Returns a dictionary's entry without evaluating the others. */
+    static Optional<Object> entry(Object dict, Object key) {
+        if (dict instanceof Map<?, ?> map) {
+            return Optional.ofNullable(map.get(KeyTypes.forLookup(map, key)));
+        }
+        throw expected("a dictionary", dict);
+    }
 
-static List<Object> pair(Object value) {
-List<Object> pair = items(value);
-if (pair.size() != 2) {
-throw expected("a pair", value);
-}
-return pair;
-}
+    static List<Object> pair(Object value) {
+        List<Object> pair = items(value);
+        if (pair.size() != 2) {
+            throw expected("a pair", value);
+        }
+        return pair;
+    }
 
-static List<Object> pairs(Object value) {
+    static List<Object> pairs(Object value) {
         return list(dict(value).entrySet().stream().map(entry -> new Tuple(List.of(entry.getKey(), entry.getValue()))));
     }
 
@@ -215,8 +216,8 @@ static List<Object> pairs(Object value) {
 
     static boolean areEqual(Object left, Object right) {
         defined(left);
-defined(right);
-if (isNumber(left) && isNumber(right)) {
+        defined(right);
+        if (isNumber(left) && isNumber(right)) {
             return compare(left, right) == 0;
         }
         if (left instanceof List<?> a && right instanceof List<?> b) {

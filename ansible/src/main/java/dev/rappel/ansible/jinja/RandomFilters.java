@@ -1,12 +1,13 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Collections;
-import java.util.function.Function;
+import dev.rappel.engine.value.Value;
 import java.math.BigInteger;
 import java.security.SecureRandom;
-import dev.rappel.engine.value.Value;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
 /**
  * The filters {@code random} and {@code shuffle}. Without a seed, the result is fixed for a position, host and loop item
  * within one process, so that a run does what its plan showed.
@@ -52,7 +53,8 @@ final class RandomFilters {
         return switch (seed) {
             case Long number -> new MersenneTwister(BigInteger.valueOf(number).abs());
             case String text -> MersenneTwister.seededWith(text);
-            case Py.Constant constant when constant == Py.Constant.NONE -> MersenneTwister.seededWith(implicitSeed(arguments));
+            case Py.Constant constant
+            when constant == Py.Constant.NONE -> MersenneTwister.seededWith(implicitSeed(arguments));
             default -> throw JinjaException.unsupported("a seed of type " + Py.type(seed));
         };
     }
@@ -60,9 +62,16 @@ final class RandomFilters {
     private static String implicitSeed(Arguments arguments) {
         Evaluation evaluation = arguments.evaluation();
         Function<String, Binding> variables = evaluation.context().variables();
-        String loopVariable = variables.apply("ansible_loop_var") instanceof Binding.Known(Value.Text(String name)) ? name : "item";
+        String loopVariable =
+                variables.apply("ansible_loop_var") instanceof Binding.Known(Value.Text(String name)) ? name : "item";
         // An item is always a finished value, so anything else is an unrelated variable.
         Object item = variables.apply(loopVariable) instanceof Binding.Known known ? known : "";
-        return List.of(ProcessSeed.VALUE, arguments.span().at(), evaluation.nextRandomDraw(), variables.apply("inventory_hostname"), item).toString();
+        return List.of(
+                        ProcessSeed.VALUE,
+                        arguments.span().at(),
+                        evaluation.nextRandomDraw(),
+                        variables.apply("inventory_hostname"),
+                        item)
+                .toString();
     }
 }

@@ -1,15 +1,16 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.TreeSet;
-import java.util.Collections;
-import java.util.Collection;
-import java.util.function.Supplier;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
 /** Records what a template refers to while it is parsed: its free variables and its unsupported features. */
 final class References {
     private final Set<String> freeNames = new TreeSet<>();

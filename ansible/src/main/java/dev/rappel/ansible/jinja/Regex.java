@@ -1,14 +1,15 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+
 /**
  * A regular expression in Python's syntax, translated to Java's. Syntax without an exact translation is refused.
  *
@@ -60,13 +61,17 @@ record Regex(Pattern pattern, Map<String, Integer> groups) {
                 }
                 out.append('(');
             } else if (element.group("reference") != null) {
-                out.append("(?:\\").append(number(element.group("reference"), groups, count)).append(')');
+                out.append("(?:\\")
+                        .append(number(element.group("reference"), groups, count))
+                        .append(')');
             } else {
                 out.append(translate(element, anchorsLines));
             }
         }
-        int flags = Pattern.UNIX_LINES | Pattern.UNICODE_CHARACTER_CLASS
-                | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0) | (anchorsLines ? Pattern.MULTILINE : 0);
+        int flags = Pattern.UNIX_LINES
+                | Pattern.UNICODE_CHARACTER_CLASS
+                | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0)
+                | (anchorsLines ? Pattern.MULTILINE : 0);
         try {
             return new Regex(Pattern.compile(out.toString(), flags), groups);
         } catch (PatternSyntaxException e) {
@@ -81,11 +86,19 @@ record Regex(Pattern pattern, Map<String, Integer> groups) {
     private static String translate(Matcher element, boolean anchorsLines) {
         String text = element.group();
         if (element.group("set") != null) {
-            return "[" + SET_ELEMENT.matcher(text.substring(1, text.length() - 1)).results().map(MatchResult::group)
-                    .map(part -> "[]&".contains(part) ? "\\" + part : translateEscape(part)).collect(Collectors.joining()) + "]";
+            return "["
+                    + SET_ELEMENT
+                            .matcher(text.substring(1, text.length() - 1))
+                            .results()
+                            .map(MatchResult::group)
+                            .map(part -> "[]&".contains(part) ? "\\" + part : translateEscape(part))
+                            .collect(Collectors.joining())
+                    + "]";
         }
         String flags = element.group("flags");
-        if (text.equals("(?") || (flags != null && !flags.matches(element.start() == 0 && text.endsWith(")") ? "[ims]+" : "[is-]+"))) {
+        if (text.equals("(?")
+                || (flags != null
+                        && !flags.matches(element.start() == 0 && text.endsWith(")") ? "[ims]+" : "[is-]+"))) {
             throw JinjaException.unsupported("`" + text + "` in a regular expression");
         }
         return switch (text) {
@@ -126,8 +139,13 @@ record Regex(Pattern pattern, Map<String, Integer> groups) {
 
     /** Expands the group references and escapes of a replacement. */
     String expand(String replacement, Matcher match) {
-        return REPLACEMENT_ESCAPE.matcher(replacement).replaceAll(escape -> Matcher.quoteReplacement(
-                escape.group(3) == null ? group(match, escape.group(escape.group(1) == null ? 2 : 1)).orElse("") : unescape(escape.group(3))));
+        return REPLACEMENT_ESCAPE
+                .matcher(replacement)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        escape.group(3) == null
+                                ? group(match, escape.group(escape.group(1) == null ? 2 : 1))
+                                        .orElse("")
+                                : unescape(escape.group(3))));
     }
 
     private static String unescape(String escaped) {

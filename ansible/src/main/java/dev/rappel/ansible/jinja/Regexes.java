@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.regex.Pattern;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
 /** Filters and tests for regular expressions. */
 final class Regexes {
     private static final Pattern GROUP_REFERENCE = Pattern.compile("\\\\(?:g<(\\w+)>|(\\d+))");
@@ -24,7 +25,8 @@ final class Regexes {
     }
 
     private static Plugins.Plugin test(Function<Matcher, Boolean> matches) {
-        return (value, arguments) -> Regex.compile(arguments.string("pattern"), arguments.flag("ignorecase"), arguments.flag("multiline"))
+        return (value, arguments) -> Regex.compile(
+                        arguments.string("pattern"), arguments.flag("ignorecase"), arguments.flag("multiline"))
                 .apply(Printer.str(value), arguments.evaluation().budget(), matches);
     }
 
@@ -44,13 +46,17 @@ final class Regexes {
     }
 
     private static Object search(Object value, Arguments arguments) {
-        Regex regex = Regex.compile(arguments.string("regex"), arguments.keywordFlag("ignorecase"), arguments.keywordFlag("multiline"));
+        Regex regex = Regex.compile(
+                arguments.string("regex"), arguments.keywordFlag("ignorecase"), arguments.keywordFlag("multiline"));
         List<String> groups = arguments.rest().stream().map(Regexes::groupName).toList();
         return regex.apply(Printer.str(value), arguments.evaluation().budget(), matcher -> {
             if (!matcher.find()) {
                 return Py.Constant.NONE;
             }
-            return groups.isEmpty() ? matcher.group() : Py.list(groups.stream().map(group -> Py.orNone(regex.group(matcher, group).orElse(null))));
+            return groups.isEmpty()
+                    ? matcher.group()
+                    : Py.list(groups.stream()
+                            .map(group -> Py.orNone(regex.group(matcher, group).orElse(null))));
         });
     }
 
@@ -66,10 +72,14 @@ final class Regexes {
         String pattern = arguments.string("regex");
         boolean multiline = arguments.flag("multiline");
         return Regex.compile(pattern, arguments.flag("ignorecase"), multiline)
-                .apply(Printer.str(value), arguments.evaluation().budget(), matcher -> Py.list(matcher.results().map(match -> {
-                    List<Object> groups = Py.list(IntStream.rangeClosed(Math.min(1, match.groupCount()), match.groupCount())
-                            .mapToObj(group -> Objects.requireNonNullElse(match.group(group), "")));
-                    return groups.size() == 1 ? groups.getFirst() : new Py.Tuple(groups);
-                })));
+                .apply(
+                        Printer.str(value),
+                        arguments.evaluation().budget(),
+                        matcher -> Py.list(matcher.results().map(match -> {
+                            List<Object> groups =
+                                    Py.list(IntStream.rangeClosed(Math.min(1, match.groupCount()), match.groupCount())
+                                            .mapToObj(group -> Objects.requireNonNullElse(match.group(group), "")));
+                            return groups.size() == 1 ? groups.getFirst() : new Py.Tuple(groups);
+                        })));
     }
 }

@@ -1,11 +1,12 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.value.Value;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Collection;
 import java.util.function.Supplier;
-import dev.rappel.engine.value.Value;
+
 /**
  * Converts the result of a template to a binding. A container stays lazy if any of its elements has no value yet.
  *
@@ -42,7 +43,10 @@ record ResultExporter(boolean unchanged) {
     private Binding list(List<?> items) {
         List<Binding> exported = items.stream().map(this::export).toList();
         return simplify(
-                new Binding.Sequence(exported.stream().<Supplier<Binding>>map(item -> () -> item).toList()), exported);
+                new Binding.Sequence(exported.stream()
+                        .<Supplier<Binding>>map(item -> () -> item)
+                        .toList()),
+                exported);
     }
 
     private Binding dict(Map<?, ?> entries) {
@@ -55,7 +59,8 @@ record ResultExporter(boolean unchanged) {
         });
         return simplify(
                 new Binding.Mapping(
-                        key -> exported.getOrDefault(key, new Binding.Undefined(key)), () -> List.copyOf(exported.keySet())),
+                        key -> exported.getOrDefault(key, new Binding.Undefined(key)),
+                        () -> List.copyOf(exported.keySet())),
                 exported.values());
     }
 

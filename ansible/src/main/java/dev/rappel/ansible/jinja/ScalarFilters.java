@@ -15,20 +15,26 @@ final class ScalarFilters {
     private ScalarFilters() {}
 
     static void register(Map<String, Plugins.Plugin> filters) {
-        filters.put("pow", (value, arguments) -> Operators.power(Py.number(value).doubleValue(), Py.number(arguments.get("y")).doubleValue()));
+        filters.put(
+                "pow",
+                (value, arguments) -> Operators.power(
+                        Py.number(value).doubleValue(),
+                        Py.number(arguments.get("y")).doubleValue()));
         filters.put("string", (value, _) -> Printer.str(value));
         filters.put("bool", (value, _) -> {
             if (value instanceof Double number) {
                 return number == 1;
             }
-            return (value instanceof String || Py.isNumber(value)) && Set.of("true", "yes", "on", "1").contains(Printer.str(value).toLowerCase(Locale.ROOT));
+            return (value instanceof String || Py.isNumber(value))
+                    && Set.of("true", "yes", "on", "1")
+                            .contains(Printer.str(value).toLowerCase(Locale.ROOT));
         });
         filters.put("int", (value, arguments) -> {
             Object fallback = arguments.get("default", 0L);
-long base = arguments.integer("base", 10);
-if (base != 10 && value instanceof String text) {
-return parseInBase(text, base);
-}
+            long base = arguments.integer("base", 10);
+            if (base != 10 && value instanceof String text) {
+                return parseInBase(text, base);
+            }
             return parse(value)
                     .<Object>map(number -> Py.exact(number).toBigInteger().longValueExact())
                     .orElse(fallback);
@@ -65,20 +71,21 @@ return parseInBase(text, base);
     }
 
     /** Whether the value means true as an option of a module or a lookup. */
-static boolean isYes(Object value) {
-return Set.of("true", "t", "yes", "y", "on", "1", "1.0").contains(Printer.str(value).strip().toLowerCase(Locale.ROOT));
-}
+    static boolean isYes(Object value) {
+        return Set.of("true", "t", "yes", "y", "on", "1", "1.0")
+                .contains(Printer.str(value).strip().toLowerCase(Locale.ROOT));
+    }
 
-private static long parseInBase(String text, long base) {
-String prefix = Map.of(2L, "0b", 8L, "0o", 16L, "0x").getOrDefault(base, "");
-try {
-return Long.parseLong(text.strip().replaceFirst("(?i)^" + prefix, ""), Math.toIntExact(base));
-} catch (NumberFormatException _) {
-throw JinjaException.unsupported("this text as a number in base " + base);
-}
-}
+    private static long parseInBase(String text, long base) {
+        String prefix = Map.of(2L, "0b", 8L, "0o", 16L, "0x").getOrDefault(base, "");
+        try {
+            return Long.parseLong(text.strip().replaceFirst("(?i)^" + prefix, ""), Math.toIntExact(base));
+        } catch (NumberFormatException _) {
+            throw JinjaException.unsupported("this text as a number in base " + base);
+        }
+    }
 
-private static Optional<Number> parse(Object value) {
+    private static Optional<Number> parse(Object value) {
         if (Py.isNumber(value)) {
             return Optional.of(Py.number(value));
         }

@@ -1,9 +1,10 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+
 /** The local variables of a template, a loop iteration or a macro call. */
 final class Scope {
     private final Evaluation evaluation;
@@ -31,7 +32,9 @@ final class Scope {
     /** Returns the top scope of an included or imported template, which sees either this scope or only functions. */
     Scope forTemplate(boolean withContext) {
         return new Scope(
-                evaluation, withContext ? this::find : name -> Functions.find(name).orElse(new Py.Undefined(name)), null);
+                evaluation,
+                withContext ? this::find : name -> Functions.find(name).orElse(new Py.Undefined(name)),
+                null);
     }
 
     Scope child() {

@@ -1,21 +1,23 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** The lookup {@code sequence}, whose terms are {@code [start-]end[/stride][:format]} or {@code name=value} pairs. */
 final class SequenceLookup {
     private static final Set<String> OPTIONS = Set.of("start", "end", "stride", "count", "format");
     private static final Pattern SHORT_FORM =
             Pattern.compile("(?:(?<start>\\d+)-)?(?<end>\\d+)(?:/(?<stride>\\d+))?(?::(?<format>.+))?");
-    private static final Pattern PAIR = Pattern.compile("\\G\\s*(\\w+)=(?:\"([^\"\\\\]*)\"|'([^'\\\\]*)'|([^\\s'\"\\\\]+))(?:\\s+|$)");
+    private static final Pattern PAIR =
+            Pattern.compile("\\G\\s*(\\w+)=(?:\"([^\"\\\\]*)\"|'([^'\\\\]*)'|([^\\s'\"\\\\]+))(?:\\s+|$)");
 
     private SequenceLookup() {}
 
@@ -34,13 +36,23 @@ final class SequenceLookup {
         Map<String, Object> options = new HashMap<>();
         Matcher shortForm = SHORT_FORM.matcher(term);
         if (shortForm.matches()) {
-            SHORT_FORM.namedGroups().keySet().forEach(name -> Optional.ofNullable(shortForm.group(name)).ifPresent(value -> options.put(name, value)));
+            SHORT_FORM
+                    .namedGroups()
+                    .keySet()
+                    .forEach(name ->
+                            Optional.ofNullable(shortForm.group(name)).ifPresent(value -> options.put(name, value)));
             return options;
         }
         Matcher pair = PAIR.matcher(term);
         int end = 0;
         while (pair.find()) {
-            options.put(pair.group(1), Stream.of(2, 3, 4).map(pair::group).filter(Objects::nonNull).findFirst().orElseThrow());
+            options.put(
+                    pair.group(1),
+                    Stream.of(2, 3, 4)
+                            .map(pair::group)
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElseThrow());
             end = pair.end();
         }
         if (end < term.length()) {
@@ -51,7 +63,8 @@ final class SequenceLookup {
 
     private static List<Object> generate(Map<String, Object> options) {
         if (!OPTIONS.containsAll(options.keySet()) || options.containsKey("count") == options.containsKey("end")) {
-            throw JinjaException.badValue("a sequence takes `end` or `count`, and may have `start`, `stride` and `format`");
+            throw JinjaException.badValue(
+                    "a sequence takes `end` or `count`, and may have `start`, `stride` and `format`");
         }
         long start = number(options, "start");
         long stride = number(options, "stride");
@@ -64,7 +77,8 @@ final class SequenceLookup {
             throw JinjaException.badValue("the stride of the sequence leads away from its end");
         }
         String format = Py.string(options.getOrDefault("format", "%d"));
-        return Py.list(Functions.range(start, end + Long.signum(stride), stride).stream().map(number -> Formats.percent(format, number)));
+        return Py.list(Functions.range(start, end + Long.signum(stride), stride).stream()
+                .map(number -> Formats.percent(format, number)));
     }
 
     private static long number(Map<String, Object> options, String name) {

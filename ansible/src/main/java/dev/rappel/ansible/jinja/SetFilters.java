@@ -1,15 +1,16 @@
 package dev.rappel.ansible.jinja;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+
 /**
  * Set operations on lists. Integers come out in Python's order. Other items keep the input order: Ansible does that for
  * lists and dictionaries, and orders strings differently in every run.
@@ -22,9 +23,13 @@ final class SetFilters {
         filters.put("union", operation(IntegerSet::union, (_, _) -> true));
         filters.put("intersect", operation(IntegerSet::intersection, (inLeft, inRight) -> inLeft && inRight));
         filters.put("difference", operation(IntegerSet::difference, (inLeft, inRight) -> inLeft && !inRight));
-        filters.put("symmetric_difference", operation((_, _) -> {
-            throw JinjaException.unsupported("`symmetric_difference` of integers");
-        }, (inLeft, inRight) -> !inLeft.equals(inRight)));
+        filters.put(
+                "symmetric_difference",
+                operation(
+                        (_, _) -> {
+                            throw JinjaException.unsupported("`symmetric_difference` of integers");
+                        },
+                        (inLeft, inRight) -> !inLeft.equals(inRight)));
     }
 
     private static Plugins.Plugin operation(
@@ -38,7 +43,8 @@ final class SetFilters {
             }
             Predicate<Object> inLeft = membership(left, arguments);
             Predicate<Object> inRight = membership(right, arguments);
-            return Py.list(unique(all, item -> item, arguments).stream().filter(item -> keep.test(inLeft.test(item), inRight.test(item))));
+            return Py.list(unique(all, item -> item, arguments).stream()
+                    .filter(item -> keep.test(inLeft.test(item), inRight.test(item))));
         };
     }
 

@@ -1,16 +1,14 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.LinkedHashMap;
-import java.util.function.UnaryOperator;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Compiles text and statements. */
@@ -21,21 +19,21 @@ final class StatementParser {
     }
 
     /** The local variable for the output of a filtered body; templates cannot spell it. */
-private static final String CAPTURED = "<body>";
+    private static final String CAPTURED = "<body>";
 
-private final Tokens tokens;
-private final References references;
-private final ExpressionParser expressions;
-private final IncludeParser includes;
+    private final Tokens tokens;
+    private final References references;
+    private final ExpressionParser expressions;
+    private final IncludeParser includes;
 
-StatementParser(Tokens tokens, References references, Syntax syntax) {
-this.tokens = tokens;
-this.references = references;
-expressions = new ExpressionParser(tokens, references, false);
-includes = new IncludeParser(tokens, references, expressions, syntax);
-}
+    StatementParser(Tokens tokens, References references, Syntax syntax) {
+        this.tokens = tokens;
+        this.references = references;
+        expressions = new ExpressionParser(tokens, references, false);
+        includes = new IncludeParser(tokens, references, expressions, syntax);
+    }
 
-Statement template() {
+    Statement template() {
         return block();
     }
 
@@ -73,9 +71,9 @@ Statement template() {
         Expr value = expressions.tuple(true);
         close();
         return (scope, output) -> output.add(value.select(scope), value.span());
-}
+    }
 
-private void close() {
+    private void close() {
         tokens.expect(Token.Kind.CLOSE);
     }
 
@@ -93,81 +91,82 @@ private void close() {
             case "set" -> assignment();
             case "macro" -> macro();
             case "with" -> with();
-case "filter" -> filterBlock(span);
-case "block" -> namedBlock();
-case "include" -> includes.include();
-case "import" -> includes.importModule();
-case "from" -> includes.importNames();
-case "call", "autoescape", "trans" -> unsupported(name, span, true);
-case "extends", "do", "break", "continue", "print", "debug" -> unsupported(name, span, false);
-default -> throw JinjaException.syntax("unexpected `{% " + name + " %}`").at(span);
-};
+            case "filter" -> filterBlock(span);
+            case "block" -> namedBlock();
+            case "include" -> includes.include();
+            case "import" -> includes.importModule();
+            case "from" -> includes.importNames();
+            case "call", "autoescape", "trans" -> unsupported(name, span, true);
+            case "extends", "do", "break", "continue", "print", "debug" -> unsupported(name, span, false);
+            default ->
+                throw JinjaException.syntax("unexpected `{% " + name + " %}`").at(span);
+        };
         close();
         return statement;
     }
 
     private Statement unsupported(String name, SourceSpan span, boolean hasBody) {
-Expr refusal = references.refuse("`{% " + name + " %}`", span);
-while (tokens.peek().kind() != Token.Kind.CLOSE) {
-tokens.next();
-}
-if (hasBody) {
-enclosed(List.of(), "end" + name);
-}
-return (scope, _) -> refusal.select(scope);
-}
+        Expr refusal = references.refuse("`{% " + name + " %}`", span);
+        while (tokens.peek().kind() != Token.Kind.CLOSE) {
+            tokens.next();
+        }
+        if (hasBody) {
+            enclosed(List.of(), "end" + name);
+        }
+        return (scope, _) -> refusal.select(scope);
+    }
 
-/** Parses a body and the name of the tag that ends it. */
-private Statement enclosed(List<String> locals, String end) {
-Statement body = body(locals, end);
-tokens.expect(end);
-return body;
-}
+    /** Parses a body and the name of the tag that ends it. */
+    private Statement enclosed(List<String> locals, String end) {
+        Statement body = body(locals, end);
+        tokens.expect(end);
+        return body;
+    }
 
-private Statement with() {
-Map<String, Expr> values = new LinkedHashMap<>();
-while (tokens.peek().kind() != Token.Kind.CLOSE) {
-if (!values.isEmpty()) {
-tokens.expect(",");
-}
-String name = tokens.expect(Token.Kind.NAME);
-tokens.expect("=");
-values.put(name, expressions.expression());
-}
-Statement body = enclosed(List.copyOf(values.keySet()), "endwith");
-return (scope, output) -> {
-Scope inner = scope.child();
-values.forEach((name, value) -> inner.locals().put(name, value.select(scope)));
-body.execute(inner, output);
-};
-}
+    private Statement with() {
+        Map<String, Expr> values = new LinkedHashMap<>();
+        while (tokens.peek().kind() != Token.Kind.CLOSE) {
+            if (!values.isEmpty()) {
+                tokens.expect(",");
+            }
+            String name = tokens.expect(Token.Kind.NAME);
+            tokens.expect("=");
+            values.put(name, expressions.expression());
+        }
+        Statement body = enclosed(List.copyOf(values.keySet()), "endwith");
+        return (scope, output) -> {
+            Scope inner = scope.child();
+            values.forEach((name, value) -> inner.locals().put(name, value.select(scope)));
+            body.execute(inner, output);
+        };
+    }
 
-private Statement filterBlock(SourceSpan span) {
-Expr value = captured(input -> expressions.filters(expressions.filter(input)), "endfilter");
-return (scope, output) -> output.add(value.select(scope), span);
-}
+    private Statement filterBlock(SourceSpan span) {
+        Expr value = captured(input -> expressions.filters(expressions.filter(input)), "endfilter");
+        return (scope, output) -> output.add(value.select(scope), span);
+    }
 
-/** Parses filters and then the body whose output they are applied to. */
-private Expr captured(UnaryOperator<Expr> filters, String end) {
-Expr filtered = filters.apply(new Expr(tokens.peek().span(), scope -> scope.find(CAPTURED)));
-Statement body = enclosed(List.of(), end);
-return new Expr(filtered.span(), scope -> {
-Scope inner = scope.child();
-inner.locals().put(CAPTURED, Output.capture(body, inner));
-return filtered.select(inner);
-});
-}
+    /** Parses filters and then the body whose output they are applied to. */
+    private Expr captured(UnaryOperator<Expr> filters, String end) {
+        Expr filtered = filters.apply(new Expr(tokens.peek().span(), scope -> scope.find(CAPTURED)));
+        Statement body = enclosed(List.of(), end);
+        return new Expr(filtered.span(), scope -> {
+            Scope inner = scope.child();
+            inner.locals().put(CAPTURED, Output.capture(body, inner));
+            return filtered.select(inner);
+        });
+    }
 
-/** Without {@code extends}, a block runs in place. It sees the variables of loops only if it is scoped. */
-private Statement namedBlock() {
-String name = tokens.expect(Token.Kind.NAME);
-boolean scoped = tokens.accept("scoped");
-Statement body = enclosed(List.of(), "endblock");
-tokens.accept(name);
-return (scope, output) -> body.execute((scoped ? scope : scope.top()).child(), output);
-}
+    /** Without {@code extends}, a block runs in place. It sees the variables of loops only if it is scoped. */
+    private Statement namedBlock() {
+        String name = tokens.expect(Token.Kind.NAME);
+        boolean scoped = tokens.accept("scoped");
+        Statement body = enclosed(List.of(), "endblock");
+        tokens.accept(name);
+        return (scope, output) -> body.execute((scoped ? scope : scope.top()).child(), output);
+    }
 
-private Statement conditional() {
+    private Statement conditional() {
         List<Map.Entry<Expr, Statement>> branches = new ArrayList<>();
         do {
             branches.add(Map.entry(expressions.tuple(false), body(List.of(), "elif", "else", "endif")));
@@ -218,23 +217,22 @@ private Statement conditional() {
         List<String> names = targets();
         tokens.expect("in");
         Expr source = expressions.tuple(false);
-        Optional<Expr> filter = tokens.accept("if")
-                ? Optional.of(references.scoped(names, expressions::expression))
-                : Optional.empty();
+        Optional<Expr> filter =
+                tokens.accept("if") ? Optional.of(references.scoped(names, expressions::expression)) : Optional.empty();
         Statement body = body(Stream.concat(names.stream(), Stream.of("loop")).toList(), "else", "endfor");
         Statement otherwise = otherwise("endfor");
         return (scope, output) -> {
             Loop loop = new Loop(Py.view(source.defined(scope)), item -> {
-scope.evaluation().budget().iterate();
-return filter.isEmpty() || filter.get().test(bind(scope.child(), names, item));
-});
-while (loop.advance()) {
-Scope iteration = bind(scope.child(), names, loop.current());
-iteration.locals().put("loop", loop);
-body.execute(iteration, output);
-}
-if (loop.isEmpty()) {
-otherwise.execute(scope.child(), output);
+                scope.evaluation().budget().iterate();
+                return filter.isEmpty() || filter.get().test(bind(scope.child(), names, item));
+            });
+            while (loop.advance()) {
+                Scope iteration = bind(scope.child(), names, loop.current());
+                iteration.locals().put("loop", loop);
+                body.execute(iteration, output);
+            }
+            if (loop.isEmpty()) {
+                otherwise.execute(scope.child(), output);
             }
         };
     }
@@ -245,11 +243,11 @@ otherwise.execute(scope.child(), output);
         }
         List<String> names = targets();
         Expr value = tokens.accept("=") ? expressions.tuple(true) : captured(expressions::filters, "endset");
-references.declare(names);
-return (scope, _) -> bind(scope, names, value.select(scope));
-}
+        references.declare(names);
+        return (scope, _) -> bind(scope, names, value.select(scope));
+    }
 
-private Statement attributeAssignment() {
+    private Statement attributeAssignment() {
         String name = tokens.expect(Token.Kind.NAME);
         tokens.expect(".");
         String attribute = tokens.expect(Token.Kind.NAME);
@@ -275,7 +273,7 @@ private Statement attributeAssignment() {
                 defaults.put(parameters.getLast(), expressions.expression());
             }
         });
-Statement body = enclosed(parameters, "endmacro");
-return (scope, _) -> scope.locals().put(name, new Macro(parameters, defaults, body, scope));
-}
+        Statement body = enclosed(parameters, "endmacro");
+        return (scope, _) -> scope.locals().put(name, new Macro(parameters, defaults, body, scope));
+    }
 }

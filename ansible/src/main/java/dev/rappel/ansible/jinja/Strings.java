@@ -1,7 +1,5 @@
 package dev.rappel.ansible.jinja;
 
-import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +12,7 @@ import java.util.stream.Collectors;
 final class Strings {
     private static final Pattern LETTERS = Pattern.compile("[\\p{Lu}\\p{Ll}\\p{Lt}]+");
 
-private Strings() {}
+    private Strings() {}
 
     static boolean isSpace(int c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0x85;
@@ -46,26 +44,26 @@ private Strings() {}
             case "join" ->
                 join(text, Py.list(Py.items(arguments.get("iterable")).stream().map(Py::string)));
             case "replace" ->
-                replace(
-                        text,
-                        arguments.string("old"), arguments.string("new"),
-                        arguments.integer("count", -1));
+                replace(text, arguments.string("old"), arguments.string("new"), arguments.integer("count", -1));
             case "find" -> position(text, text.indexOf(arguments.string("sub")));
-case "rfind" -> position(text, text.lastIndexOf(arguments.string("sub")));
-case "count" -> split(text, arguments.string("sub"), -1).size() - 1L;
-case "rsplit" -> {
-Object separator = arguments.get("sep", Py.Constant.NONE);
-List<Object> parts = split(reverse(text), separator instanceof String given ? reverse(given) : separator, arguments.integer("maxsplit", -1));
-yield Py.list(parts.reversed().stream().map(part -> reverse(Py.string(part))));
-}
-case "capitalize" -> capitalize(text);
-case "title" -> capitalizeEach(text, LETTERS);
-case "isdigit" -> !text.isEmpty() && text.codePoints().allMatch(Character::isDigit);
-case "format" -> Formats.braces(text, arguments.rest(), arguments.keywords());
-case "zfill" -> Formats.zeroFill(text, Py.integer(arguments.get("width")));
-case "removeprefix" -> text.replaceFirst("\\A" + Pattern.quote(arguments.string("prefix")), "");
-case "removesuffix" -> text.replaceFirst(Pattern.quote(arguments.string("suffix")) + "\\z", "");
-case "partition" -> {
+            case "rfind" -> position(text, text.lastIndexOf(arguments.string("sub")));
+            case "count" -> split(text, arguments.string("sub"), -1).size() - 1L;
+            case "rsplit" -> {
+                Object separator = arguments.get("sep", Py.Constant.NONE);
+                List<Object> parts = split(
+                        reverse(text),
+                        separator instanceof String given ? reverse(given) : separator,
+                        arguments.integer("maxsplit", -1));
+                yield Py.list(parts.reversed().stream().map(part -> reverse(Py.string(part))));
+            }
+            case "capitalize" -> capitalize(text);
+            case "title" -> capitalizeEach(text, LETTERS);
+            case "isdigit" -> !text.isEmpty() && text.codePoints().allMatch(Character::isDigit);
+            case "format" -> Formats.braces(text, arguments.rest(), arguments.keywords());
+            case "zfill" -> Formats.zeroFill(text, Py.integer(arguments.get("width")));
+            case "removeprefix" -> text.replaceFirst("\\A" + Pattern.quote(arguments.string("prefix")), "");
+            case "removesuffix" -> text.replaceFirst(Pattern.quote(arguments.string("suffix")) + "\\z", "");
+            case "partition" -> {
                 String separator = arguments.string("sep");
                 List<Object> parts = split(text, separator, 1);
                 yield new Py.Tuple(
@@ -78,23 +76,24 @@ case "partition" -> {
     }
 
     private static long position(String text, int index) {
-return index < 0 ? -1 : text.codePointCount(0, index);
-}
+        return index < 0 ? -1 : text.codePointCount(0, index);
+    }
 
-private static String reverse(String text) {
-return new StringBuilder(text).reverse().toString();
-}
+    private static String reverse(String text) {
+        return new StringBuilder(text).reverse().toString();
+    }
 
-private static String capitalize(String text) {
-int split = text.isEmpty() ? 0 : Character.charCount(text.codePointAt(0));
-return text.substring(0, split).toUpperCase(Locale.ROOT) + text.substring(split).toLowerCase(Locale.ROOT);
-}
+    private static String capitalize(String text) {
+        int split = text.isEmpty() ? 0 : Character.charCount(text.codePointAt(0));
+        return text.substring(0, split).toUpperCase(Locale.ROOT)
+                + text.substring(split).toLowerCase(Locale.ROOT);
+    }
 
-static String capitalizeEach(String text, Pattern word) {
-return word.matcher(text).replaceAll(match -> Matcher.quoteReplacement(capitalize(match.group())));
-}
+    static String capitalizeEach(String text, Pattern word) {
+        return word.matcher(text).replaceAll(match -> Matcher.quoteReplacement(capitalize(match.group())));
+    }
 
-static String replace(String text, String old, String replacement, long count) {
+    static String replace(String text, String old, String replacement, long count) {
         return join(replacement, split(text, old, count));
     }
 
@@ -144,5 +143,4 @@ static String replace(String text, String old, String replacement, long count) {
         String padding = fill.repeat((int) Math.max(0, Math.max(0, width) - text.codePointCount(0, text.length())));
         return left ? text + padding : padding + text;
     }
-
 }

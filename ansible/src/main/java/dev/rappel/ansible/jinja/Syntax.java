@@ -1,14 +1,15 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Map;
-import java.util.Set;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** The delimiters and whitespace rules of a template, by the names of Jinja's options. */
 record Syntax(Map<String, Object> options) {
     static final String HEADER = "#jinja2:";
@@ -96,7 +97,9 @@ record Syntax(Map<String, Object> options) {
             }
             overrides.put(
                     matcher.group(1),
-                    matcher.group(2) == null ? unescapeNewlines(matcher.group(4)) : (Object) matcher.group(2).equals("True"));
+                    matcher.group(2) == null
+                            ? unescapeNewlines(matcher.group(4))
+                            : (Object) matcher.group(2).equals("True"));
         }
         return with(overrides);
     }

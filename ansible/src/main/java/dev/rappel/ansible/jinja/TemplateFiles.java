@@ -1,20 +1,30 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
 import java.util.stream.Stream;
-import java.nio.file.Path;
-import dev.rappel.engine.value.Value;
+
 /** Renders template files with the variables and include paths of the {@code template} module and lookup. */
 final class TemplateFiles {
     private static final List<String> LOOKUP_OPTIONS = List.of(
-            "variable_start_string", "variable_end_string", "comment_start_string", "comment_end_string", "trim_blocks");
+            "variable_start_string",
+            "variable_end_string",
+            "comment_start_string",
+            "comment_end_string",
+            "trim_blocks");
 
     /** Variables that depend on the controller or the clock. */
     private static final List<String> UNSUPPORTED_VARIABLES = List.of(
-            "template_host", "template_uid", "template_mtime", "template_run_date", "template_path", "template_destpath");
+            "template_host",
+            "template_uid",
+            "template_mtime",
+            "template_run_date",
+            "template_path",
+            "template_destpath");
 
     private TemplateFiles() {}
 
@@ -33,7 +43,9 @@ final class TemplateFiles {
             }
         });
         JinjaTemplate template = evaluation.context().files().compile(file, Syntax.DEFAULT.with(overrides), false);
-        List<Path> includePath = withTemplateDirectories(Stream.concat(evaluation.searchPath().stream(), directoryOf(file))).toList();
+        List<Path> includePath = withTemplateDirectories(
+                        Stream.concat(evaluation.searchPath().stream(), directoryOf(file)))
+                .toList();
         return evaluation.inFile(variables, includePath, () -> template.text(evaluation));
     }
 
@@ -44,7 +56,8 @@ final class TemplateFiles {
         options.keyword("convert_data");
         options.keyword("jinja2_native");
         Map<String, Object> overrides = new LinkedHashMap<>();
-        LOOKUP_OPTIONS.forEach(name -> options.keyword(name).ifPresent(value -> overrides.put(name, options.read(value))));
+        LOOKUP_OPTIONS.forEach(
+                name -> options.keyword(name).ifPresent(value -> overrides.put(name, options.read(value))));
         Syntax syntax = Syntax.DEFAULT.with(overrides);
         return Py.list(terms.stream().map(term -> {
             Path file = FileLookups.require("templates", term, evaluation);
@@ -53,7 +66,9 @@ final class TemplateFiles {
             variables.put("template_destpath", Py.Constant.NONE);
             extra.forEach((name, value) -> variables.put(Py.string(name), value));
             JinjaTemplate template = evaluation.context().files().compile(file, syntax, false);
-            List<Path> includePath = Stream.concat(directoryOf(file), withTemplateDirectories(evaluation.searchPath().stream())).toList();
+            List<Path> includePath = Stream.concat(
+                            directoryOf(file), withTemplateDirectories(evaluation.searchPath().stream()))
+                    .toList();
             return evaluation.inFile(variables, includePath, () -> template.value(evaluation));
         }));
     }

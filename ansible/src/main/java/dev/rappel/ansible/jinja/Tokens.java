@@ -1,8 +1,8 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Optional;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A cursor over tokens that bounds the depth of the syntax tree. */
@@ -16,21 +16,22 @@ final class Tokens {
     }
 
     /** Returns the position of the first name or string with this text. */
-Optional<SourceSpan> locate(String text) {
-return tokens.stream()
-.filter(token -> token.kind() != Token.Kind.DATA && token.text().equals(text))
-.map(Token::span).findFirst();
-}
+    Optional<SourceSpan> locate(String text) {
+        return tokens.stream()
+                .filter(token -> token.kind() != Token.Kind.DATA && token.text().equals(text))
+                .map(Token::span)
+                .findFirst();
+    }
 
-Token peek() {
+    Token peek() {
         return tokens.get(at);
     }
 
     Token peek(int offset) {
-return tokens.get(Math.clamp(at + (long) offset, 0, tokens.size() - 1));
-}
+        return tokens.get(Math.clamp(at + (long) offset, 0, tokens.size() - 1));
+    }
 
-Token next() {
+    Token next() {
         Token token = peek();
         at = Math.min(at + 1, tokens.size() - 1);
         return token;
@@ -40,7 +41,8 @@ Token next() {
         return is(0, word);
     }
 
-    boolean is(int offset, String word) { Token token = peek(offset);
+    boolean is(int offset, String word) {
+        Token token = peek(offset);
         return (token.kind() == Token.Kind.NAME || token.kind() == Token.Kind.OPERATOR)
                 && token.text().equals(word);
     }

@@ -1,20 +1,22 @@
 package dev.rappel.ansible.jinja;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
 import java.util.regex.Matcher;
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Filters for URLs. */
 final class UrlFilters {
     private static final Pattern URL = Pattern.compile(
-            "(?:(?<scheme>[A-Za-z][A-Za-z0-9+.-]*):)?(?://(?<netloc>[^/?#]*))?(?<path>[^?#]*)(?:\\?(?<query>[^#]*))?(?:#(?<fragment>.*))?", Pattern.DOTALL);
+            "(?:(?<scheme>[A-Za-z][A-Za-z0-9+.-]*):)?(?://(?<netloc>[^/?#]*))?(?<path>[^?#]*)(?:\\?(?<query>[^#]*))?(?:#(?<fragment>.*))?",
+            Pattern.DOTALL);
     private static final Pattern AUTHORITY = Pattern.compile(
             "(?:(?<username>[^:]*?)(?::(?<password>.*))?@)?(?:\\[(?<address>[\\p{XDigit}:.]+)]|(?<host>[^:@\\[\\]%]*))(?::(?<port>\\d{0,5}))?");
     private static final int MAX_PORT = 65_535;
@@ -25,23 +27,31 @@ final class UrlFilters {
         filters.put("urlsplit", (value, arguments) -> {
             Map<Object, Object> parts = split(Py.string(value));
             String part = arguments.string("query", "");
-            return part.isEmpty() ? parts : Py.entry(parts, part).orElseThrow(() -> JinjaException.badValue("a URL has no `" + part + "`"));
+            return part.isEmpty()
+                    ? parts
+                    : Py.entry(parts, part).orElseThrow(() -> JinjaException.badValue("a URL has no `" + part + "`"));
         });
         filters.put("urlencode", (value, _) -> {
             if (!(value instanceof Map || value instanceof List)) {
                 return encode(value).replace("+", "%20").replace("%2F", "/");
             }
-            return (value instanceof Map ? Py.pairs(value) : Py.items(value)).stream().map(Py::pair)
-                    .map(pair -> encode(pair.get(0)) + "=" + encode(pair.get(1))).collect(Collectors.joining("&"));
+            return (value instanceof Map ? Py.pairs(value) : Py.items(value))
+                    .stream()
+                            .map(Py::pair)
+                            .map(pair -> encode(pair.get(0)) + "=" + encode(pair.get(1)))
+                            .collect(Collectors.joining("&"));
         });
     }
 
     private static String encode(Object value) {
-        return URLEncoder.encode(Printer.str(value), StandardCharsets.UTF_8).replace("*", "%2A").replace("%7E", "~");
+        return URLEncoder.encode(Printer.str(value), StandardCharsets.UTF_8)
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     private static Map<Object, Object> split(String text) {
-        Matcher url = URL.matcher(Strings.strip(text, c -> c <= ' ', true, false).replaceAll("[\t\r\n]", ""));
+        Matcher url =
+                URL.matcher(Strings.strip(text, c -> c <= ' ', true, false).replaceAll("[\t\r\n]", ""));
         Matcher authority = AUTHORITY.matcher(url.matches() ? part(url, "netloc") : "");
         if (!authority.matches() || Integer.parseInt("0" + part(authority, "port")) > MAX_PORT) {
             throw JinjaException.badValue("the URL has an invalid host or port");

@@ -1,16 +1,15 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.stream.Stream;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tests of types, comparisons and task results. */
 final class ValueTests {
-    static final Map<String, String> OPERATORS = Map.of("eq", "==", "ne", "!=", "lt", "<", "le", "<=", "gt", ">", "ge", ">=");
+    static final Map<String, String> OPERATORS =
+            Map.of("eq", "==", "ne", "!=", "lt", "<", "le", "<=", "gt", ">", "ge", ">=");
 
-private ValueTests() {}
+    private ValueTests() {}
 
     static void register(Map<String, Plugins.Plugin> tests) {
         tests.put("string", (value, _) -> value instanceof String);
@@ -25,9 +24,12 @@ private ValueTests() {}
         tests.put("iterable", (value, _) -> isSequence(value));
         tests.put("sequence", (value, _) -> isSequence(value));
         tests.put("truthy", ValueTests::isTruthy);
-tests.put("falsy", (value, arguments) -> !isTruthy(value, arguments));
-tests.put("divisibleby", (value, arguments) -> !Py.isTrue(Operators.apply("%", Py.number(value), arguments.get("num"), arguments.evaluation())));
-tests.put("even", (value, _) -> Py.integer(value) % 2 == 0);
+        tests.put("falsy", (value, arguments) -> !isTruthy(value, arguments));
+        tests.put(
+                "divisibleby",
+                (value, arguments) -> !Py.isTrue(
+                        Operators.apply("%", Py.number(value), arguments.get("num"), arguments.evaluation())));
+        tests.put("even", (value, _) -> Py.integer(value) % 2 == 0);
         tests.put("odd", (value, _) -> Py.integer(value) % 2 != 0);
         tests.put("any", (value, _) -> Py.items(value).stream().anyMatch(Py::isTrue));
         tests.put("all", (value, _) -> Py.items(value).stream().allMatch(Py::isTrue));
@@ -48,32 +50,36 @@ tests.put("even", (value, _) -> Py.integer(value) % 2 == 0);
         });
         tests.put("equalto", comparison("=="));
         tests.put("greaterthan", comparison(">"));
-tests.put("lessthan", comparison("<"));
-tests.put("issubset", tests.get("subset"));
-tests.put("issuperset", tests.get("superset"));
-registerResultTests(tests);
-}
+        tests.put("lessthan", comparison("<"));
+        tests.put("issubset", tests.get("subset"));
+        tests.put("issuperset", tests.get("superset"));
+        registerResultTests(tests);
+    }
 
-private static void registerResultTests(Map<String, Plugins.Plugin> tests) {
-Stream.of("failed", "failure").forEach(name -> tests.put(name, (value, _) -> hasFlag(value, "failed")));
-Stream.of("success", "succeeded", "successful").forEach(name -> tests.put(name, (value, _) -> !hasFlag(value, "failed")));
-Stream.of("skipped", "skip").forEach(name -> tests.put(name, (value, _) -> hasFlag(value, "skipped")));
-Stream.of("changed", "change").forEach(name -> tests.put(name, (value, _) -> isChanged(value)));
-tests.put("unreachable", (value, _) -> hasFlag(value, "unreachable"));
-tests.put("reachable", (value, _) -> !hasFlag(value, "unreachable"));
-}
+    private static void registerResultTests(Map<String, Plugins.Plugin> tests) {
+        Stream.of("failed", "failure").forEach(name -> tests.put(name, (value, _) -> hasFlag(value, "failed")));
+        Stream.of("success", "succeeded", "successful")
+                .forEach(name -> tests.put(name, (value, _) -> !hasFlag(value, "failed")));
+        Stream.of("skipped", "skip").forEach(name -> tests.put(name, (value, _) -> hasFlag(value, "skipped")));
+        Stream.of("changed", "change").forEach(name -> tests.put(name, (value, _) -> isChanged(value)));
+        tests.put("unreachable", (value, _) -> hasFlag(value, "unreachable"));
+        tests.put("reachable", (value, _) -> !hasFlag(value, "unreachable"));
+    }
 
-private static boolean isChanged(Object result) {
-return Py.entry(result, "changed").map(Py::isTrue).orElseGet(() ->
-Py.items(Py.entry(result, "results").orElse(List.of())).stream().anyMatch(item -> item instanceof Map && hasFlag(item, "changed")));
-}
+    private static boolean isChanged(Object result) {
+        return Py.entry(result, "changed")
+                .map(Py::isTrue)
+                .orElseGet(() -> Py.items(Py.entry(result, "results").orElse(List.of())).stream()
+                        .anyMatch(item -> item instanceof Map && hasFlag(item, "changed")));
+    }
 
-private static boolean isTruthy(Object value, Arguments arguments) {
-boolean convert = arguments.flag("convert_bool");
-return Py.isTrue(value) && !(convert && value instanceof String text && text.strip().matches("(?i)n|no|off|0|false|f"));
-}
+    private static boolean isTruthy(Object value, Arguments arguments) {
+        boolean convert = arguments.flag("convert_bool");
+        return Py.isTrue(value)
+                && !(convert && value instanceof String text && text.strip().matches("(?i)n|no|off|0|false|f"));
+    }
 
-private static Plugins.Plugin comparison(String operator) {
+    private static Plugins.Plugin comparison(String operator) {
         return (value, arguments) -> Operators.compare(operator, value, arguments.get(""), arguments.evaluation());
     }
 
@@ -86,7 +92,7 @@ private static Plugins.Plugin comparison(String operator) {
         return Py.items(part).stream().allMatch(item -> Py.contains(items, item));
     }
 
-private static boolean hasFlag(Object result, String name) {
-return Py.entry(result, name).filter(Py::isTrue).isPresent();
-}
+    private static boolean hasFlag(Object result, String name) {
+        return Py.entry(result, name).filter(Py::isTrue).isPresent();
+    }
 }

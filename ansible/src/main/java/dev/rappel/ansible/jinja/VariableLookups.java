@@ -1,17 +1,18 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.HostPattern;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceText;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.text.SourceText;
-import dev.rappel.engine.inventory.InventoryReader;
-import dev.rappel.engine.inventory.HostPattern;
-import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.Inventory;
+
 /** Lookups that read variables, the environment and the inventory. */
 final class VariableLookups {
     private VariableLookups() {}
@@ -19,9 +20,13 @@ final class VariableLookups {
     static void register(Map<String, Lookups.Lookup> lookups) {
         lookups.put("env", (terms, options) -> {
             Object fallback = options.keyword("default").orElse("");
-            Function<String, Optional<String>> environment = options.evaluation().context().environment();
-            return Py.list(terms.stream().map(term ->
-                    environment.apply(Py.string(term).strip().split("\\s", 2)[0]).map(Object.class::cast).orElse(fallback)));
+            Function<String, Optional<String>> environment =
+                    options.evaluation().context().environment();
+            return Py.list(terms.stream()
+                    .map(term -> environment
+                            .apply(Py.string(term).strip().split("\\s", 2)[0])
+                            .map(Object.class::cast)
+                            .orElse(fallback)));
         });
         lookups.put("vars", (terms, options) -> {
             Object fallback = options.keyword("default", Py.Constant.NONE);
@@ -33,8 +38,11 @@ final class VariableLookups {
         });
         lookups.put("varnames", (terms, options) -> {
             List<Object> names = Py.items(options.read(options.evaluation().variable("vars")));
-            return Py.list(terms.stream().map(term -> Regex.compile(Py.string(term), false, false))
-                    .flatMap(regex -> names.stream().filter(name -> regex.apply(Py.string(name), options.evaluation().budget(), Matcher::find))));
+            return Py.list(terms.stream()
+                    .map(term -> Regex.compile(Py.string(term), false, false))
+                    .flatMap(regex -> names.stream()
+                            .filter(name -> regex.apply(
+                                    Py.string(name), options.evaluation().budget(), Matcher::find))));
         });
         lookups.put("inventory_hostnames", VariableLookups::hostNames);
     }
@@ -49,10 +57,13 @@ final class VariableLookups {
         });
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(new SourceText("groups.yml", JsonFilters.dump(groups)), problems);
-        Optional<HostPattern> pattern = HostPattern.parse(Strings.join(",", ListFilters.flatten(terms, Long.MAX_VALUE, false)), problems);
+        Optional<HostPattern> pattern =
+                HostPattern.parse(Strings.join(",", ListFilters.flatten(terms, Long.MAX_VALUE, false)), problems);
         if (problems.hasErrors()) {
-            throw JinjaException.unsupported("this host pattern (" + problems.sorted().getFirst().title() + ")");
+            throw JinjaException.unsupported(
+                    "this host pattern (" + problems.sorted().getFirst().title() + ")");
         }
-        return Py.list(pattern.orElseThrow().select(inventory, problems).stream().map(Host::name));
+        return Py.list(
+                pattern.orElseThrow().select(inventory, problems).stream().map(Host::name));
     }
 }

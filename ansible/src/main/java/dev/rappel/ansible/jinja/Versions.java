@@ -1,10 +1,11 @@
 package dev.rappel.ansible.jinja;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.regex.MatchResult;
-import java.math.BigInteger;
+import java.util.regex.Pattern;
+
 /** Compares versions. The strict, semantic and PEP 440 schemes are supported for plain release numbers only. */
 final class Versions {
     private static final Pattern PART = Pattern.compile("\\d+|[a-z]+|[^\\da-z.]+");
@@ -15,7 +16,9 @@ final class Versions {
     static void register(Map<String, Plugins.Plugin> filters, Map<String, Plugins.Plugin> tests) {
         tests.put("version", Versions::compare);
         tests.put("version_compare", Versions::compare);
-        filters.put("community.general.version_sort", (value, arguments) -> ListFilters.sorted(Py.items(value), Versions::parts, arguments.flag("reverse")));
+        filters.put(
+                "community.general.version_sort",
+                (value, arguments) -> ListFilters.sorted(Py.items(value), Versions::parts, arguments.flag("reverse")));
     }
 
     private static Object compare(Object value, Arguments arguments) {
@@ -26,7 +29,8 @@ final class Versions {
             throw JinjaException.badValue("unknown operator `" + name + "`");
         }
         String scheme = arguments.flag("strict") ? "strict" : arguments.string("version_type", "loose");
-        return Operators.compare(operator, (long) Py.compare(parts(value, scheme), parts(other, scheme)), 0L, arguments.evaluation());
+        return Operators.compare(
+                operator, (long) Py.compare(parts(value, scheme), parts(other, scheme)), 0L, arguments.evaluation());
     }
 
     private static List<Object> parts(Object version, String scheme) {
@@ -53,7 +57,9 @@ final class Versions {
         if (!Py.isTrue(version)) {
             throw JinjaException.badValue("a version cannot be empty");
         }
-        return Py.list(PART.matcher(Printer.str(version)).results().map(MatchResult::group)
+        return Py.list(PART.matcher(Printer.str(version))
+                .results()
+                .map(MatchResult::group)
                 .map(part -> part.matches("\\d+") ? (Object) new BigInteger(part).longValueExact() : part));
     }
 }

@@ -1,24 +1,28 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
-import dev.rappel.engine.value.YamlReader;
-import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.UntypedDecoder;
+import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlReader;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
 /** Filters that read and write YAML. */
 final class YamlFilters {
-    static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d{4}-\\d\\d?-\\d\\d?(?:[Tt]|[ \\t]+)\\d\\d?:\\d\\d:\\d\\d"
-            + "(?:\\.\\d*)?(?:[ \\t]*(?:Z|[-+]\\d\\d?(?::\\d\\d)?))?");
+    static final Pattern TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d{4}-\\d\\d?-\\d\\d?(?:[Tt]|[ \\t]+)\\d\\d?:\\d\\d:\\d\\d"
+                    + "(?:\\.\\d*)?(?:[ \\t]*(?:Z|[-+]\\d\\d?(?::\\d\\d)?))?");
 
     private YamlFilters() {}
 
     static void register(Map<String, Plugins.Plugin> filters) {
-        filters.put("to_yaml", (value, arguments) -> write(value, arguments.keyword("indent", 2L), Py.Constant.NONE, arguments));
+        filters.put(
+                "to_yaml",
+                (value, arguments) -> write(value, arguments.keyword("indent", 2L), Py.Constant.NONE, arguments));
         filters.put("to_nice_yaml", (value, arguments) -> write(value, arguments.get("indent", 4L), false, arguments));
         filters.put("from_yaml", (value, arguments) -> {
             if (!(value instanceof String text)) {
@@ -30,8 +34,10 @@ final class YamlFilters {
             }
             return documents.isEmpty() ? Py.Constant.NONE : documents.getFirst();
         });
-        filters.put("from_yaml_all", (value, arguments) ->
-                Py.string(value).isBlank() ? List.of() : parse(Py.string(value), arguments.evaluation()));
+        filters.put(
+                "from_yaml_all",
+                (value, arguments) ->
+                        Py.string(value).isBlank() ? List.of() : parse(Py.string(value), arguments.evaluation()));
     }
 
     private static String write(Object value, Object indent, Object flowStyle, Arguments arguments) {
@@ -46,22 +52,29 @@ final class YamlFilters {
 
     private static List<Object> parse(String text, Evaluation evaluation) {
         DiagnosticCollector problems = new DiagnosticCollector();
-        List<YamlNode> documents = YamlReader.readAll(new SourceText("from_yaml", text), YamlReader.Dialect.VARIABLES, problems);
+        List<YamlNode> documents =
+                YamlReader.readAll(new SourceText("from_yaml", text), YamlReader.Dialect.VARIABLES, problems);
         if (problems.hasErrors()) {
-            throw JinjaException.badValue("invalid YAML: " + problems.sorted().getFirst().title());
+            throw JinjaException.badValue(
+                    "invalid YAML: " + problems.sorted().getFirst().title());
         }
         return Py.list(documents.stream().map(document -> convert(document, evaluation)));
     }
 
     private static Object convert(YamlNode node, Evaluation evaluation) {
         return switch (node) {
-            case YamlNode.Scalar scalar when scalar.style() == YamlNode.Style.PLAIN && TIMESTAMP.matcher(scalar.text()).matches() ->
+            case YamlNode.Scalar scalar
+            when scalar.style() == YamlNode.Style.PLAIN
+                    && TIMESTAMP.matcher(scalar.text()).matches() ->
                 throw JinjaException.unsupported("an unquoted date in YAML");
             case YamlNode.Scalar scalar -> evaluation.read(UntypedDecoder.fromScalar(scalar));
-            case YamlNode.Sequence sequence -> Py.list(sequence.items().stream().map(item -> convert(item, evaluation)));
+            case YamlNode.Sequence sequence ->
+                Py.list(sequence.items().stream().map(item -> convert(item, evaluation)));
             case YamlNode.Mapping mapping -> {
                 Map<Object, Object> fields = new LinkedHashMap<>();
-                mapping.entries().forEach(entry -> fields.put(Py.key(convert(entry.key(), evaluation)), convert(entry.value(), evaluation)));
+                mapping.entries()
+                        .forEach(entry -> fields.put(
+                                Py.key(convert(entry.key(), evaluation)), convert(entry.value(), evaluation)));
                 yield fields;
             }
         };

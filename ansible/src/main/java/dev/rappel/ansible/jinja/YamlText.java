@@ -1,8 +1,9 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.regex.Pattern;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlScalarRules;
+import java.util.regex.Pattern;
+
 /** The text of a YAML document. It quotes and folds scalars by the rules of libyaml. */
 final class YamlText {
     private static final String PRINTABLE = "\\n\\x20-\\x7e\\xa0-\\ud7ff\\ue000-\\ufefe\\uff00-\\ufffd";
@@ -73,7 +74,9 @@ final class YamlText {
         long limit = isKey ? Long.MAX_VALUE : width;
         if (NEEDS_ESCAPE.matcher(text).find() || text.contains(" \n") || text.contains("\n ")) {
             doubleQuoted(text.codePoints().toArray(), indent, limit);
-        } else if (!readsAsString(text) || NOT_PLAIN.matcher(text).find() || (inFlow && NOT_PLAIN_IN_FLOW.matcher(text).find())) {
+        } else if (!readsAsString(text)
+                || NOT_PLAIN.matcher(text).find()
+                || (inFlow && NOT_PLAIN_IN_FLOW.matcher(text).find())) {
             indicator("'", true);
             fold(text.replace("'", "''"), indent, limit);
             indicator("'", false);
@@ -92,8 +95,10 @@ final class YamlText {
     }
 
     private static boolean readsAsString(String text) {
-        return YamlScalarRules.resolve(text) instanceof Value.Text && !YamlFilters.TIMESTAMP.matcher(text).matches()
-                && !text.equals("<<") && !text.equals("=");
+        return YamlScalarRules.resolve(text) instanceof Value.Text
+                && !YamlFilters.TIMESTAMP.matcher(text).matches()
+                && !text.equals("<<")
+                && !text.equals("=");
     }
 
     /** Writes plain or single-quoted text, in which a line feed is written as an empty line. */

@@ -1,12 +1,13 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.IdentityHashMap;
-import java.util.Optional;
 import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
 /** Lays out collections exactly as PyYAML does with libyaml. SnakeYAML's emitter differs in quoting and folding. */
 final class YamlWriter {
     /** @param flow whether to use the flow style; if empty, it is used for collections that hold only scalars */
@@ -81,7 +82,9 @@ final class YamlWriter {
             }
         }
         List<Object> children = children(value);
-        if (inFlow || children.isEmpty() || options.flow().orElseGet(() -> children.stream().noneMatch(YamlWriter::isCollection))) {
+        if (inFlow
+                || children.isEmpty()
+                || options.flow().orElseGet(() -> children.stream().noneMatch(YamlWriter::isCollection))) {
             flow(value, children, indent);
         } else {
             block(value, children, outer < 0 ? 0 : inMapping && value instanceof List ? outer : indent);
@@ -118,7 +121,8 @@ final class YamlWriter {
     }
 
     private void key(Object key, boolean inFlow) {
-        if (EncodingFilters.bytes(key).length > MAX_KEY_BYTES || Printer.str(key).matches("(?s).*\\R.*")) {
+        if (EncodingFilters.bytes(key).length > MAX_KEY_BYTES
+                || Printer.str(key).matches("(?s).*\\R.*")) {
             throw JinjaException.unsupported("a long or multi-line key in YAML");
         }
         out.scalar(key, 0, inFlow, true);

@@ -1,14 +1,9 @@
 package dev.rappel.ansible.jinja;
 
-import java.util.Map;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.value.EvaluationResult;
-import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,9 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -30,10 +26,12 @@ final class AnsibleCorpusTest {
     @Test
     void every_case_has_the_same_value_or_fails_in_both() throws IOException {
         Map<String, Binding> variables = new LinkedHashMap<>();
-JinjaContext context = Templates.context(variables);
-variables.put("vars", Templates.mapping(variables));
-json.readTree(resource("variables.json")).properties().forEach(field -> variables.put(field.getKey(), bind(field.getValue(), context)));
-List<String> lines = resource("results.jsonl").lines().toList();
+        JinjaContext context = Templates.context(variables);
+        variables.put("vars", Templates.mapping(variables));
+        json.readTree(resource("variables.json"))
+                .properties()
+                .forEach(field -> variables.put(field.getKey(), bind(field.getValue(), context)));
+        List<String> lines = resource("results.jsonl").lines().toList();
         List<String> differences = new ArrayList<>();
         for (String line : lines) {
             JsonNode recorded = json.readTree(line);
@@ -41,9 +39,12 @@ List<String> lines = resource("results.jsonl").lines().toList();
                     .filter(k -> k.name().startsWith(recorded.get("kind").asText()))
                     .findFirst()
                     .orElseThrow();
-            Binding result = Templates.evaluate(kind, recorded.get("text").asText(), context).force();
-if (recorded.has("value") ? !result.equals(new Binding.Known(value(recorded.get("value")))) : result instanceof Binding.Known) {
-differences.add(line + " but was " + result + "\n");
+            Binding result = Templates.evaluate(kind, recorded.get("text").asText(), context)
+                    .force();
+            if (recorded.has("value")
+                    ? !result.equals(new Binding.Known(value(recorded.get("value"))))
+                    : result instanceof Binding.Known) {
+                differences.add(line + " but was " + result + "\n");
             }
         }
         assertThat(lines).hasSizeGreaterThan(500);
@@ -51,21 +52,24 @@ differences.add(line + " but was " + result + "\n");
     }
 
     /** Binds a variable as a playbook does: lazily if it holds templates. */
-private static Binding bind(JsonNode node, JinjaContext context) {
-if (!node.toString().contains("{{")) {
-return new Binding.Known(value(node));
-}
-if (node.isArray()) {
-return new Binding.Sequence(node.valueStream().<Supplier<Binding>>map(item -> () -> bind(item, context)).toList());
-}
-if (node.isObject()) {
-return new Binding.Mapping(key -> node.has(key) ? bind(node.get(key), context) : new Binding.Undefined(key),
-() -> node.propertyStream().map(Map.Entry::getKey).toList());
-}
-return Templates.evaluate(JinjaTemplate.Kind.STRING, node.asText(), context);
-}
+    private static Binding bind(JsonNode node, JinjaContext context) {
+        if (!node.toString().contains("{{")) {
+            return new Binding.Known(value(node));
+        }
+        if (node.isArray()) {
+            return new Binding.Sequence(node.valueStream()
+                    .<Supplier<Binding>>map(item -> () -> bind(item, context))
+                    .toList());
+        }
+        if (node.isObject()) {
+            return new Binding.Mapping(
+                    key -> node.has(key) ? bind(node.get(key), context) : new Binding.Undefined(key),
+                    () -> node.propertyStream().map(Map.Entry::getKey).toList());
+        }
+        return Templates.evaluate(JinjaTemplate.Kind.STRING, node.asText(), context);
+    }
 
-private static String resource(String name) throws IOException {
+    private static String resource(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(AnsibleCorpusTest.class.getResourceAsStream("/jinja/" + name))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -109,7 +109,7 @@ final class InventoryJinjaTest {
     @Test
     void unbounded_templates_are_left_unchanged() {
         assertThat(render("{{ a3 }}")).isEqualTo(new Value.Text("xxxxxxxx"));
-        Stream.of("{{ a30 }}",  "{{ " + "(".repeat(50_000) + " }}", "{% if ip %}".repeat(50_000))
+        Stream.of("{{ a30 }}", "{{ " + "(".repeat(50_000) + " }}", "{% if ip %}".repeat(50_000))
                 .forEach(template -> assertThat(render(template)).isEqualTo(new Value.Text(template)));
     }
 

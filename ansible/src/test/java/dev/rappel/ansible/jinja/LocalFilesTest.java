@@ -1,20 +1,22 @@
 package dev.rappel.ansible.jinja;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Objects;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.nio.file.Files;
+
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.Vault;
-import org.junit.jupiter.api.Test;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 final class LocalFilesTest {
     @TempDir
     Path root;
@@ -34,7 +36,8 @@ final class LocalFilesTest {
     }
 
     private Binding render(String text, Map<String, Value> options) throws IOException {
-        return context.files().render(write("role/templates/main.j2", text), context, new LinkedHashMap<>(options), Templates.SPAN);
+        return context.files()
+                .render(write("role/templates/main.j2", text), context, new LinkedHashMap<>(options), Templates.SPAN);
     }
 
     private Binding evaluate(String expression) {
@@ -45,7 +48,8 @@ final class LocalFilesTest {
     void the_search_prefers_the_role_and_the_subdirectory() throws IOException {
         for (String name : List.of("a", "files/a", "role/a", "role/files/a")) {
             Path file = write(name, "");
-            assertThat(LocalFiles.find(List.of(root.resolve("role"), root), "files", "a")).contains(file);
+            assertThat(LocalFiles.find(List.of(root.resolve("role"), root), "files", "a"))
+                    .contains(file);
         }
     }
 
@@ -66,15 +70,27 @@ final class LocalFilesTest {
 
     @Test
     void options_change_the_syntax() throws IOException {
-        Map<String, Value> options = Map.of("variable_start_string", new Value.Text("[%"), "variable_end_string", new Value.Text("%]"),
-                "newline_sequence", new Value.Text("\\r\\n"), "lstrip_blocks", new Value.Text("yes"));
-        assertThat(render("{{ a }}\n  {% if 1 %}[% [1][0] %]{% endif %}\n", options)).isEqualTo(Templates.text("{{ a }}\r\n1\r\n"));
+        Map<String, Value> options = Map.of(
+                "variable_start_string",
+                new Value.Text("[%"),
+                "variable_end_string",
+                new Value.Text("%]"),
+                "newline_sequence",
+                new Value.Text("\\r\\n"),
+                "lstrip_blocks",
+                new Value.Text("yes"));
+        assertThat(render("{{ a }}\n  {% if 1 %}[% [1][0] %]{% endif %}\n", options))
+                .isEqualTo(Templates.text("{{ a }}\r\n1\r\n"));
     }
 
     @Test
     void an_undefined_variable_is_reported_at_its_line() throws IOException {
-        assertThat(render("a\r\nb\r\n{{ missing }}", Map.of())).isInstanceOfSatisfying(
-                Binding.Failed.class, failed -> assertThat(failed.diagnostic().span().orElseThrow().at()).endsWith("main.j2:3:4"));
+        assertThat(render("a\r\nb\r\n{{ missing }}", Map.of()))
+                .isInstanceOfSatisfying(
+                        Binding.Failed.class,
+                        failed -> assertThat(
+                                        failed.diagnostic().span().orElseThrow().at())
+                                .endsWith("main.j2:3:4"));
     }
 
     @Test
@@ -86,7 +102,8 @@ final class LocalFilesTest {
         Path file = write("role/files/a.txt", "three\n");
         assertThat(evaluate("lookup('file', 'a.txt', rstrip=false)")).isEqualTo(Templates.text("three\n"));
         assertThat(evaluate("lookup('fileglob', '*.t[w-y]t')")).isEqualTo(Templates.text(file.toString()));
-        assertThat(evaluate("lookup('template', 't.j2', template_vars={'x': 1})")).isEqualTo(Templates.yaml("[1]"));
+        assertThat(evaluate("lookup('template', 't.j2', template_vars={'x': 1})"))
+                .isEqualTo(Templates.yaml("[1]"));
         assertThat(evaluate("query('file', 'no', errors='ignore')")).isEqualTo(Templates.yaml("[]"));
     }
 
@@ -96,7 +113,8 @@ final class LocalFilesTest {
         Path file = write("role/vars/a.yml", "");
         variables.put("ansible_task_action", Templates.text("include_vars"));
         Binding terms = new Binding.Sequence(List.of(() -> new Binding.Undefined("os"), () -> Templates.text("a.yml")));
-        assertThat(Lookups.loop("first_found", terms, context, Templates.SPAN)).isEqualTo(Templates.yaml("['" + file + "']"));
+        assertThat(Lookups.loop("first_found", terms, context, Templates.SPAN))
+                .isEqualTo(Templates.yaml("['" + file + "']"));
         assertThat(Lookups.loop("items", terms, context, Templates.SPAN)).isEqualTo(new Binding.Undefined("os"));
     }
 
@@ -111,7 +129,11 @@ final class LocalFilesTest {
                 6335
                 """);
         LocalFiles unlocked = new LocalFiles(new Vault(List.of("pw".getBytes(StandardCharsets.UTF_8))));
-        assertThat(unlocked.render(file, new JinjaContext(context.variables(), unlocked, context.environment()), new LinkedHashMap<>(), Templates.SPAN))
+        assertThat(unlocked.render(
+                        file,
+                        new JinjaContext(context.variables(), unlocked, context.environment()),
+                        new LinkedHashMap<>(),
+                        Templates.SPAN))
                 .isEqualTo(new Binding.Known(new Value.Secret(new Value.Text("a2"))));
         assertThat(context.files().text(file, Templates.SPAN)).isInstanceOf(Binding.Failed.class);
     }

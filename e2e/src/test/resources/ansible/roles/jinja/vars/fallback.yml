@@ -1,0 +1,1 @@
+jinja_found: fallback
