@@ -14,7 +14,8 @@ umask 077
 while [ $# -ge 6 ]; do
   (
     ids=$5 mode=$6
-    set -- "$top" "$depth" "$level" -ignore_readdir_race -type "$1" -perm "$2" -uid "$3" -gid "$4"
+    set -- "$top" "$depth" "$level" -ignore_readdir_race ! \( -name .rappel-backup -prune \) \
+      -type "$1" -perm "$2" -uid "$3" -gid "$4"
     find "$@" -printf '%U:%G\0%m\0%p\0' >>"$record" || exit
     # chown clears setuid bits, so chmod runs last.
     find "$@" -exec sh -c '

@@ -11,9 +11,11 @@ else
   root=$1 follow=0
   set -- -maxdepth 0
 fi
-groups=$({ find "$root" "$@" -ignore_readdir_race -printf '%y %m %U %G\n' || echo failed; } | sort | uniq -c)
+# Rappel's backups are at the top of a file system, and keep their permissions.
+set -- "$@" -ignore_readdir_race ! \( -name .rappel-backup -prune \)
+groups=$({ find "$root" "$@" -printf '%y %m %U %G\n' || echo failed; } | sort | uniq -c)
 case $groups in *failed*) exit 1 ;; esac
 {
   printf '%s\0%s\0' "$root" "$groups"
-  [ "$follow" != 1 ] || find "$root" "$@" -ignore_readdir_race -type l -printf '%Y\0%h\0%l\0'
+  [ "$follow" != 1 ] || find "$root" "$@" -type l -printf '%Y\0%h\0%l\0'
 } | base64

@@ -30,6 +30,13 @@ class AnsibleFileModuleTest extends FileModulesFixture {
     }
 
     @Test
+    void leaves_backups_out_of_a_recursion() throws Exception {
+        sh("mkdir -p d/.rappel-backup; touch d/f d/.rappel-backup/f");
+        apply(file, "path: @/d, recurse: true, mode: '0777'");
+        assertThat(modes("d")).isEqualTo(".rappel-backup/f:f644 .rappel-backup:d755 f:f777");
+    }
+
+    @Test
     void defers_a_task_on_an_entry_whose_directory_changes_recursively() throws Exception {
         sh("mkdir d; touch d/f");
         List<Act> earlier = acts(file, "path: @/d, recurse: true, mode: '0700'", List.of());
