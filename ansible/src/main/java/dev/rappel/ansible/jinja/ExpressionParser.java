@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -18,17 +16,20 @@ final class ExpressionParser {
 
     private final Tokens tokens;
     private final References references;
+    private final CallParser calls;
 
     /** Whether string literals are templates, as they are in conditions. */
     private final boolean templatedLiterals;
-
-    /** Whether the parser is inside the arguments of a lookup, whose literal terms are templates too. */
-    private boolean inLookup;
 
     ExpressionParser(Tokens tokens, References references, boolean templatedLiterals) {
         this.tokens = tokens;
         this.references = references;
         this.templatedLiterals = templatedLiterals;
+        calls = new CallParser(tokens, references, this);
+    }
+
+    CallParser calls() {
+        return calls;
     }
 
     /** Parses one expression, or a tuple without parentheses. */
@@ -112,7 +113,7 @@ final class ExpressionParser {
 
     private Expr binary(int level) {
         if (level == BINARY_LEVELS.size()) {
-            return tokens.nested(() -> filters(unary()));
+            return tokens.nested(() -> calls.filters(unary()));
         }
         Expr result = binary(level + 1);
         while (BINARY_LEVELS.get(level).stream().anyMatch(tokens::is)) {
@@ -130,7 +131,7 @@ final class ExpressionParser {
 
     private Expr unary() {
         if (!tokens.is("-") && !tokens.is("+")) {
-            return postfix(primary());
+            return operand();
         }
         Token sign = tokens.next();
         Expr operand = tokens.nested(this::unary);
@@ -141,6 +142,11 @@ final class ExpressionParser {
                         sign.text().equals("-") ? -1L : 1L,
                         Py.number(operand.defined(scope)),
                         scope.evaluation()));
+    }
+
+    /** Parses a value with its attributes, subscripts and calls. */
+    Expr operand() {
+        return postfix(primary());
     }
 
     private Expr primary() {
@@ -175,7 +181,9 @@ final class ExpressionParser {
             parts.append(tokens.next().text());
         }
         String text = parts.toString();
-        boolean isTerm = inLookup && startsTerm && Stream.of(")", "]", ",", "}").anyMatch(tokens::is);
+        boolean isTerm = calls.isInLookup()
+                && startsTerm
+                && Stream.of(")", "]", ",", "}").anyMatch(tokens::is);
         if (!(templatedLiterals || isTerm) || !JinjaTemplate.isTemplate(text)) {
             return constant(span, text);
         }
@@ -233,44 +241,13 @@ final class ExpressionParser {
             case "false", "False" -> constant(token.span(), false);
             case "none", "None" -> constant(token.span(), Py.Constant.NONE);
             case "omit" -> constant(token.span(), Py.Constant.OMIT);
-            default -> tokens.is("(") && !references.isLocal(name) ? function(token) : variable(token);
+            default -> tokens.is("(") && !references.isLocal(name) ? calls.function(token) : variable(token);
         };
     }
 
     private Expr variable(Token name) {
         references.use(name.text());
         return new Expr(name.span(), scope -> scope.find(name.text()));
-    }
-
-    /** Parses the call of a global function. */
-    private Expr function(Token name) {
-        Expr function = new Expr(name.span(), scope -> scope.find(name.text()));
-        if (Functions.UNSUPPORTED.contains(name.text())) {
-            return call(references.refuse("the function `" + name.text() + "`", name.span()));
-        }
-        if (!Functions.LOOKUPS.contains(name.text())) {
-            return call(function);
-        }
-        Token plugin = tokens.peek(1);
-        if (plugin.kind() == Token.Kind.STRING
-                && (tokens.is(2, ",") || tokens.is(2, ")"))
-                && !Lookups.isSupported(plugin.text())) {
-            function = references.refuse("the lookup `" + plugin.text() + "`", plugin.span());
-        }
-        boolean outer = inLookup;
-        inLookup = true;
-        Expr call = call(function);
-        inLookup = outer;
-        return call;
-    }
-
-    private Expr call(Expr function) {
-        Function<Scope, Arguments> arguments = arguments(function.span(), Expr::select);
-        return new Expr(function.span(), scope -> switch (function.evaluate(scope)) {
-            case Py.Callable callable -> arguments.apply(scope).invoke(callable);
-            case Py.Undefined undefined when !scope.evaluation().isLenient() -> undefined;
-            case Object other -> throw Py.expected("a function", other);
-        });
     }
 
     private static Expr constant(SourceSpan span, Object value) {
@@ -306,7 +283,7 @@ final class ExpressionParser {
             } else if (tokens.accept("[")) {
                 result = subscript(owner);
             } else {
-                result = call(owner);
+                result = calls.call(owner);
             }
         }
         return result;
@@ -329,103 +306,5 @@ final class ExpressionParser {
                 span,
                 scope ->
                         Members.find(owner.select(scope), parts.getFirst().evaluate(scope), false, scope.evaluation()));
-    }
-
-    private Function<Scope, Arguments> arguments(SourceSpan span, BiFunction<Expr, Scope, Object> evaluator) {
-        List<Function<Scope, List<?>>> positional = new ArrayList<>();
-        Map<String, Expr> named = new LinkedHashMap<>();
-        List<Expr> unpacked = new ArrayList<>();
-        if (tokens.accept("(")) {
-            separated(")", () -> {
-                if (tokens.is(1, "=")) {
-                    String name = tokens.expect(Token.Kind.NAME);
-                    tokens.expect("=");
-                    named.put(name, expression());
-                } else if (tokens.accept("*")) {
-                    Expr items = expression();
-                    positional.add(scope -> Py.view(items.defined(scope)));
-                } else if (tokens.accept("**")) {
-                    unpacked.add(expression());
-                } else if (named.isEmpty()) {
-                    Expr item = expression();
-                    positional.add(scope -> List.of(evaluator.apply(item, scope)));
-                } else {
-                    throw tokens.expected("a keyword argument");
-                }
-            });
-        }
-        return scope -> {
-            List<Object> values = Py.list(positional.stream().flatMap(items -> items.apply(scope).stream()));
-            Map<String, Object> keywords = new LinkedHashMap<>();
-            named.forEach((name, value) -> keywords.put(name, evaluator.apply(value, scope)));
-            unpacked.forEach(dict ->
-                    Py.dict(dict.defined(scope)).forEach((name, value) -> keywords.put(Py.string(name), value)));
-            return new Arguments(values, keywords, scope.evaluation(), span);
-        };
-    }
-
-    /** Evaluates an argument of a filter such as {@code ternary}, which may ignore it together with its error. */
-    private static Object selectOrDefer(Expr argument, Scope scope) {
-        try {
-            return argument.select(scope);
-        } catch (Evaluation.Abort e) {
-            return new Arguments.Deferred(e);
-        } catch (JinjaException e) {
-            if (!e.isDeferrable()) {
-                throw e;
-            }
-            return new Arguments.Deferred(e);
-        }
-    }
-
-    /** Parses the filters and tests that follow a value. */
-    Expr filters(Expr start) {
-        Expr result = start;
-        while (tokens.is("|") || tokens.is("is")) {
-            tokens.descend();
-            result = tokens.next().text().equals("is") ? test(result) : filter(result);
-        }
-        return result;
-    }
-
-    Expr filter(Expr input) {
-        SourceSpan span = tokens.peek().span();
-        String name = pluginName();
-        Function<Scope, Arguments> arguments = arguments(span, ExpressionParser::selectOrDefer);
-        return Plugins.findFilter(name)
-                .map(filter -> new Expr(span, scope -> filter.apply(input.select(scope), arguments.apply(scope))))
-                .orElseGet(() -> references.refuse("the filter `" + name + "`", span));
-    }
-
-    private Expr test(Expr input) {
-        boolean negated = tokens.accept("not");
-        SourceSpan span = tokens.peek().span();
-        String name = pluginName();
-        Function<Scope, Arguments> arguments = hasBareArgument() ? bareArgument(span) : arguments(span, Expr::select);
-        Expr result = Plugins.findTest(name)
-                .map(test -> new Expr(span, scope -> test.apply(input.select(scope), arguments.apply(scope))))
-                .orElseGet(() -> references.refuse("the test `" + name + "`", span));
-        return negated ? new Expr(span, scope -> !result.test(scope)) : result;
-    }
-
-    private String pluginName() {
-        StringBuilder name = new StringBuilder(tokens.expect(Token.Kind.NAME));
-        while (tokens.accept(".")) {
-            name.append('.').append(tokens.expect(Token.Kind.NAME));
-        }
-        return name.toString();
-    }
-
-    private boolean hasBareArgument() {
-        return switch (tokens.peek().kind()) {
-            case NAME -> Stream.of("else", "or", "and").noneMatch(tokens::is);
-            case STRING, NUMBER -> true;
-            default -> tokens.is("[") || tokens.is("{");
-        };
-    }
-
-    private Function<Scope, Arguments> bareArgument(SourceSpan span) {
-        Expr argument = postfix(primary());
-        return scope -> new Arguments(List.of(argument.select(scope)), Map.of(), scope.evaluation(), span);
     }
 }

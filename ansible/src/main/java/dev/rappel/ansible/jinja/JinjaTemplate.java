@@ -31,7 +31,7 @@ public final class JinjaTemplate {
     private final String newline;
     private final int trailingNewlines;
 
-    /** @param included whether Jinja loads the text for {@code include} or {@code import}, instead of Ansible */
+    /** @param included whether another template includes or imports this one */
     JinjaTemplate(Kind kind, String text, EmbeddedPosition position, Syntax syntax, boolean included) {
         this.kind = kind;
         span = position.span(0, text.length());

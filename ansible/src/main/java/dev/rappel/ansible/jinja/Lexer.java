@@ -59,7 +59,7 @@ final class Lexer {
     List<Token> template(boolean literalBackslashes) {
         header();
         List<Syntax.Tag> tags = Arrays.stream(Syntax.Tag.values())
-                .sorted(Comparator.comparing(tag -> -syntax.start(tag).length()))
+                .sorted(Comparator.comparingInt(tag -> -syntax.start(tag).length()))
                 .toList();
         Matcher open = Pattern.compile(tags.stream()
                         .map(syntax::start)

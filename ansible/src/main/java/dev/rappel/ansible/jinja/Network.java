@@ -113,7 +113,7 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
         return ZERO_GROUPS
                 .matcher(text)
                 .results()
-                .max(Comparator.comparing(run -> run.group().replace(":", "").length()))
+                .max(Comparator.comparingInt(run -> run.group().replace(":", "").length()))
                 .map(run -> text.substring(0, run.start()) + "::" + text.substring(run.end()))
                 .orElse(text);
     }

@@ -18,9 +18,8 @@ final class PathFilters {
         filters.put("splitext", (value, _) -> splitExtension(Py.string(value)));
         filters.put(
                 "path_join",
-                (value, _) -> value instanceof String
-                        ? value
-                        : Py.items(value).stream()
+                (value, _) -> (value instanceof List ? Py.items(value) : List.of(value))
+                        .stream()
                                 .map(Py::string)
                                 .reduce(PathFilters::join)
                                 .orElseThrow(() -> JinjaException.badValue("the list is empty")));

@@ -142,7 +142,8 @@ final class StatementParser {
     }
 
     private Statement filterBlock(SourceSpan span) {
-        Expr value = captured(input -> expressions.filters(expressions.filter(input)), "endfilter");
+        CallParser calls = expressions.calls();
+        Expr value = captured(input -> calls.filters(calls.filter(input)), "endfilter");
         return (scope, output) -> output.add(value.select(scope), span);
     }
 
@@ -242,7 +243,7 @@ final class StatementParser {
             return attributeAssignment();
         }
         List<String> names = targets();
-        Expr value = tokens.accept("=") ? expressions.tuple(true) : captured(expressions::filters, "endset");
+        Expr value = tokens.accept("=") ? expressions.tuple(true) : captured(expressions.calls()::filters, "endset");
         references.declare(names);
         return (scope, _) -> bind(scope, names, value.select(scope));
     }

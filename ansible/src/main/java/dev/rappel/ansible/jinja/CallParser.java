@@ -1,0 +1,159 @@
+package dev.rappel.ansible.jinja;
+
+import dev.rappel.engine.text.SourceSpan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Compiles the calls of functions, methods, filters and tests. */
+final class CallParser {
+    private final Tokens tokens;
+    private final References references;
+    private final ExpressionParser expressions;
+
+    /** Whether the parser is inside the arguments of a lookup, whose literal terms are templates too. */
+    private boolean inLookup;
+
+    CallParser(Tokens tokens, References references, ExpressionParser expressions) {
+        this.tokens = tokens;
+        this.references = references;
+        this.expressions = expressions;
+    }
+
+    boolean isInLookup() {
+        return inLookup;
+    }
+
+    /** Parses the call of a global function. */
+    Expr function(Token name) {
+        Expr function = new Expr(name.span(), scope -> scope.find(name.text()));
+        if (Functions.UNSUPPORTED.contains(name.text())) {
+            return call(references.refuse("the function `" + name.text() + "`", name.span()));
+        }
+        if (!Functions.LOOKUPS.contains(name.text())) {
+            return call(function);
+        }
+        Token plugin = tokens.peek(1);
+        if (plugin.kind() == Token.Kind.STRING
+                && (tokens.is(2, ",") || tokens.is(2, ")"))
+                && !Lookups.isSupported(plugin.text())) {
+            function = references.refuse("the lookup `" + plugin.text() + "`", plugin.span());
+        }
+        boolean outer = inLookup;
+        inLookup = true;
+        Expr call = call(function);
+        inLookup = outer;
+        return call;
+    }
+
+    Expr call(Expr function) {
+        Function<Scope, Arguments> arguments = arguments(function.span(), Expr::select);
+        return new Expr(function.span(), scope -> switch (function.evaluate(scope)) {
+            case Py.Callable callable -> arguments.apply(scope).invoke(callable);
+            case Py.Undefined undefined when !scope.evaluation().isLenient() -> undefined;
+            case Object other -> throw Py.expected("a function", other);
+        });
+    }
+
+    private Function<Scope, Arguments> arguments(SourceSpan span, BiFunction<Expr, Scope, Object> evaluator) {
+        List<Function<Scope, List<?>>> positional = new ArrayList<>();
+        Map<String, Expr> named = new LinkedHashMap<>();
+        List<Expr> unpacked = new ArrayList<>();
+        if (tokens.accept("(")) {
+            expressions.separated(")", () -> {
+                if (tokens.is(1, "=")) {
+                    String name = tokens.expect(Token.Kind.NAME);
+                    tokens.expect("=");
+                    named.put(name, expressions.expression());
+                } else if (tokens.accept("*")) {
+                    Expr items = expressions.expression();
+                    positional.add(scope -> Py.view(items.defined(scope)));
+                } else if (tokens.accept("**")) {
+                    unpacked.add(expressions.expression());
+                } else if (named.isEmpty()) {
+                    Expr item = expressions.expression();
+                    positional.add(scope -> List.of(evaluator.apply(item, scope)));
+                } else {
+                    throw tokens.expected("a keyword argument");
+                }
+            });
+        }
+        return scope -> {
+            List<Object> values = Py.list(positional.stream().flatMap(items -> items.apply(scope).stream()));
+            Map<String, Object> keywords = new LinkedHashMap<>();
+            named.forEach((name, value) -> keywords.put(name, evaluator.apply(value, scope)));
+            unpacked.forEach(dict ->
+                    Py.dict(dict.defined(scope)).forEach((name, value) -> keywords.put(Py.string(name), value)));
+            return new Arguments(values, keywords, scope.evaluation(), span);
+        };
+    }
+
+    /** Evaluates an argument of a filter such as {@code ternary}, which may ignore it together with its error. */
+    private static Object selectOrDefer(Expr argument, Scope scope) {
+        try {
+            return argument.select(scope);
+        } catch (Evaluation.Abort e) {
+            return new Arguments.Deferred(e);
+        } catch (JinjaException e) {
+            if (!e.isDeferrable()) {
+                throw e;
+            }
+            return new Arguments.Deferred(e);
+        }
+    }
+
+    /** Parses the filters and tests that follow a value. */
+    Expr filters(Expr start) {
+        Expr result = start;
+        while (tokens.is("|") || tokens.is("is")) {
+            tokens.descend();
+            result = tokens.next().text().equals("is") ? test(result) : filter(result);
+        }
+        return result;
+    }
+
+    Expr filter(Expr input) {
+        SourceSpan span = tokens.peek().span();
+        String name = pluginName();
+        Function<Scope, Arguments> arguments = arguments(span, CallParser::selectOrDefer);
+        return Plugins.findFilter(name)
+                .map(filter -> new Expr(span, scope -> filter.apply(input.select(scope), arguments.apply(scope))))
+                .orElseGet(() -> references.refuse("the filter `" + name + "`", span));
+    }
+
+    private Expr test(Expr input) {
+        boolean negated = tokens.accept("not");
+        SourceSpan span = tokens.peek().span();
+        String name = pluginName();
+        Function<Scope, Arguments> arguments = hasBareArgument() ? bareArgument(span) : arguments(span, Expr::select);
+        Expr result = Plugins.findTest(name)
+                .map(test -> new Expr(span, scope -> test.apply(input.select(scope), arguments.apply(scope))))
+                .orElseGet(() -> references.refuse("the test `" + name + "`", span));
+        return negated ? new Expr(span, scope -> !result.test(scope)) : result;
+    }
+
+    private String pluginName() {
+        StringBuilder name = new StringBuilder(tokens.expect(Token.Kind.NAME));
+        while (tokens.accept(".")) {
+            name.append('.').append(tokens.expect(Token.Kind.NAME));
+        }
+        return name.toString();
+    }
+
+    private boolean hasBareArgument() {
+        return switch (tokens.peek().kind()) {
+            case NAME -> Stream.of("else", "or", "and").noneMatch(tokens::is);
+            case STRING, NUMBER -> true;
+            default -> tokens.is("[") || tokens.is("{");
+        };
+    }
+
+    private Function<Scope, Arguments> bareArgument(SourceSpan span) {
+        Expr argument = expressions.operand();
+        return scope -> new Arguments(List.of(argument.select(scope)), Map.of(), scope.evaluation(), span);
+    }
+}
