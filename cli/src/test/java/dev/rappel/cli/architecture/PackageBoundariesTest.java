@@ -28,11 +28,13 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule file = boundary(
             "modules.file",
-            "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleStatModule AnsibleTemplateModule"
-                    + " BlockinfileModule CopyModule FetchModule FileEffect FileModule FileOwnership FilePlacement"
-                    + " FileSpecs FindModule GetUrlModule HostPath LineinfileModule NearestParent NewContent"
-                    + " PathChangeSteps PathEntry PathPrediction PathQuery PathState PlannedLink ReplaceModule"
-                    + " SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule UploadedContent");
+            "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleGetUrlModule AnsibleStatModule"
+                    + " AnsibleTemplateModule AnsibleUnarchiveModule BlockinfileModule CopyModule DownloadTarget"
+                    + " FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs FindModule"
+                    + " GetUrlModule HostPath LineinfileModule NearestParent NewContent PathChangeSteps PathEntry"
+                    + " PathPrediction PathQuery PathState PlannedLink PythonPattern ReplaceModule"
+                    + " RequestedPermissions SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule"
+                    + " UploadedContent");
 
     @ArchTest
     static final ArchRule etcd_host = boundary(

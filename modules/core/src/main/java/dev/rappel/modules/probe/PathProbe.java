@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Probes a file for {@code wait_for}. */
@@ -22,9 +23,12 @@ final class PathProbe {
      */
     static final int MAX_POLLS = 20;
 
+    private static final int MAX_HEAD_BYTES = 1 << 20;
+    private static final int MAX_TAIL_BYTES = 4 << 20;
+
     /**
      * Polls a path. $1 path, $2 whether the content matters, $3 the file's fingerprint from the previous poll, $4 the
-     * maximum number of polls.
+     * maximum number of polls, $5 head or tail, $6 the number of bytes to read.
      */
     private static final String SCRIPT = """
         i=0
@@ -33,7 +37,7 @@ final class PathProbe {
             if [ "$2" = no ]; then s=there
             elif [ ! -r "$1" ]; then s=closed
             elif [ -d "$1" ]; then s=folder
-            else s=$(head -c 1048576 -- "$1" | sha256sum); s=${s%% *}
+            else s=$("$5" -c "$6" -- "$1" | sha256sum); s=${s%% *}
             fi
           else
             case $s in
@@ -47,7 +51,7 @@ final class PathProbe {
           sleep 0.05
         done
         echo "stamp=$s"
-        if [ "${#s}" = 64 ]; then echo "text=$(head -c 1048576 -- "$1" | base64 -w0)"; fi
+        if [ "${#s}" = 64 ]; then echo "text=$("$5" -c "$6" -- "$1" | base64 -w0)"; fi
         """;
 
     private PathProbe() {}
@@ -56,22 +60,25 @@ final class PathProbe {
      * Returns a script that polls until the file's fingerprint differs from {@code before}, at most {@code polls}
      * times.
      */
-    static Script script(WaitForArguments args, String before, int polls) {
+    static Script script(WaitCondition condition, String before, int polls) {
         return Script.of(
                 SCRIPT,
                 DEADLINE,
-                new Value.Text(args.path().orElseThrow()),
-                new Value.Text(args.searchRegex().isPresent() ? "yes" : "no"),
+                new Value.Text(condition.path().orElseThrow()),
+                new Value.Text(condition.pattern().isPresent() ? "yes" : "no"),
                 new Value.Text(before),
-                new Value.Int(polls));
+                new Value.Int(polls),
+                new Value.Text(condition.fromEnd() ? "tail" : "head"),
+                new Value.Int(condition.fromEnd() ? MAX_TAIL_BYTES : MAX_HEAD_BYTES));
     }
 
-    static ProbeResult read(WaitForArguments args, ScriptResult reply) throws Failure {
+    static ProbeResult read(WaitCondition condition, ScriptResult reply) throws Failure {
         Map<String, String> output = NameValueParser.pairs(reply);
         String stamp = output.getOrDefault("stamp", "");
         if (!reply.ok() || stamp.isEmpty()) {
             throw Failure.of(
-                            Failure.Kind.FAILED, "cannot inspect " + args.path().orElseThrow())
+                            Failure.Kind.FAILED,
+                            "cannot inspect " + condition.path().orElseThrow())
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse("no output"))
                     .evidence(reply.lastLines());
         }
@@ -79,7 +86,7 @@ final class PathProbe {
             throw Failure.of(
                             Failure.Kind.REFUSED,
                             "the task's user is not permitted to access "
-                                    + args.path().orElseThrow())
+                                    + condition.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
@@ -87,12 +94,12 @@ final class PathProbe {
             throw Failure.of(
                             Failure.Kind.REFUSED,
                             "the task's user is not permitted to read "
-                                    + args.path().orElseThrow())
+                                    + condition.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
-        boolean wanted = args.state().wanted();
-        Optional<Pattern> pattern = args.pattern();
+        boolean wanted = condition.wanted();
+        Optional<Pattern> pattern = condition.pattern();
         if (stamp.equals("none")) {
             return new ProbeResult(!wanted, "the path does not exist", stamp);
         }
@@ -100,7 +107,8 @@ final class PathProbe {
             return new ProbeResult(wanted, "the path exists", stamp);
         }
         String text = new String(Base64.getDecoder().decode(output.getOrDefault("text", "")), StandardCharsets.UTF_8);
-        boolean found = pattern.get().matcher(text).find();
+        Optional<MatchResult> match = pattern.get().matcher(text).results().findFirst();
+        boolean found = match.isPresent();
         String size = stamp.equals("folder")
                 ? "the path is a directory"
                 : "the file contains " + text.length() + (text.length() == 1 ? " character" : " characters");
@@ -109,6 +117,7 @@ final class PathProbe {
                 stamp.equals("folder")
                         ? size
                         : size + (found ? " and matches the pattern" : " and does not match the pattern"),
-                stamp);
+                stamp,
+                match);
     }
 }

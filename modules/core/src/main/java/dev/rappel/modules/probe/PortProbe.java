@@ -20,20 +20,20 @@ final class PortProbe {
 
     private PortProbe() {}
 
-    /** Probes the port once, taking at most {@code limit}. */
-    static ProbeResult probe(HostAccess host, WaitForArguments args, Duration limit)
+    /** Probes the port once, waiting at most {@code limit} for the connection and {@code readLimit} for a match. */
+    static ProbeResult probe(HostAccess host, WaitCondition condition, Duration limit, Duration readLimit)
             throws Failure, InterruptedException {
-        boolean wanted = args.state().wanted();
+        boolean wanted = condition.wanted();
         ByteChannel channel;
         try {
-            channel = host.connect(args.host(), args.port().orElseThrow(), limit);
+            channel = host.connect(condition.host(), condition.port().orElseThrow(), limit);
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.FAILED) {
                 throw failure;
             }
             return new ProbeResult(!wanted, "cannot connect: " + failure.why(), "");
         }
-        Optional<Pattern> pattern = args.pattern();
+        Optional<Pattern> pattern = condition.pattern();
         if (pattern.isEmpty()) {
             try {
                 channel.close();
@@ -42,7 +42,7 @@ final class PortProbe {
             }
             return new ProbeResult(wanted, "the port accepts connections", "");
         }
-        return words(channel, pattern.get(), limit);
+        return words(channel, pattern.get(), readLimit);
     }
 
     private static ProbeResult words(ByteChannel channel, Pattern pattern, Duration limit) throws InterruptedException {

@@ -61,7 +61,7 @@ public record UriArguments(
         @ExampleValue("certs/client.key")
         Optional<String> clientKey) {
 
-    private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
+    static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
     private static final Set<String> RESERVED_HEADERS =
             Set.of("content-length", "transfer-encoding", "connection", "expect", "upgrade");
 

@@ -20,16 +20,27 @@ final class UriTls {
     private UriTls() {}
 
     static TlsSettings of(ModuleCall<UriArguments> call) throws Failure {
-        Optional<PemReader> trusted = pem(call, "ca_path");
-        Optional<PemReader> clientCert = pem(call, "client_cert");
-        Optional<PemReader> key = pem(call, "client_key").or(() -> clientCert);
+        return of(
+                pem(call, "ca_path"),
+                pem(call, "client_cert"),
+                pem(call, "client_key"),
+                call.args().validateCerts());
+    }
+
+    static TlsSettings of(
+            Optional<PemReader> trusted,
+            Optional<PemReader> clientCert,
+            Optional<PemReader> clientKey,
+            boolean validateCerts)
+            throws Failure {
+        Optional<PemReader> key = clientCert.map(clientKey::orElse);
         List<X509Certificate> none = List.of();
         Optional<PrivateKey> secret = key.isPresent() ? Optional.of(key.get().privateKey()) : Optional.empty();
         return TlsSettings.of(
                 trusted.isPresent() ? trusted.get().certificates() : none,
                 clientCert.isPresent() ? clientCert.get().certificates() : none,
                 secret,
-                call.args().validateCerts());
+                validateCerts);
     }
 
     private static Optional<PemReader> pem(ModuleCall<UriArguments> call, String argument) throws Failure {

@@ -83,9 +83,8 @@ public record WaitForArguments(
         }
     }
 
-    /** The compiled {@code search_regex}. */
-    Optional<Pattern> pattern() {
-        return searchRegex.map(WaitForArguments::compile);
+    WaitCondition condition() {
+        return new WaitCondition(host, port, path, state.wanted(), searchRegex.map(WaitForArguments::compile), false);
     }
 
     /** The state to wait for. */

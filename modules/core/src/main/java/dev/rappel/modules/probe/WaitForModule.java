@@ -40,12 +40,12 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         WaitForArguments args = call.args();
         if (args.port().isPresent()) {
             Duration limit = Duration.ofSeconds(args.connectTimeout());
-            return new ObservationMethod.Direct<>(
-                    host -> new Waited(PortProbe.probe(host, args, limit).satisfied(), call.done()));
+            return new ObservationMethod.Direct<>(host -> new Waited(
+                    PortProbe.probe(host, args.condition(), limit, limit).satisfied(), call.done()));
         }
         return new ObservationMethod.Scripted<>(
-                PathProbe.script(args, "", 1),
-                reply -> new Waited(PathProbe.read(args, reply).satisfied(), call.done()));
+                PathProbe.script(args.condition(), "", 1),
+                reply -> new Waited(PathProbe.read(args.condition(), reply).satisfied(), call.done()));
     }
 
     @Override
@@ -112,10 +112,11 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
             Duration one = Duration.ofSeconds(args.connectTimeout());
             Duration least = Duration.ofMillis(100);
             Duration limit = left.compareTo(one) < 0 ? left : one;
-            return PortProbe.probe(host, args, limit.compareTo(least) < 0 ? least : limit);
+            Duration bounded = limit.compareTo(least) < 0 ? least : limit;
+            return PortProbe.probe(host, args.condition(), bounded, bounded);
         }
         int polls = Math.clamp(left.dividedBy(Duration.ofMillis(50)), 1, PathProbe.MAX_POLLS);
-        return PathProbe.read(args, host.run(PathProbe.script(args, before, polls)));
+        return PathProbe.read(args.condition(), host.run(PathProbe.script(args.condition(), before, polls)));
     }
 
     private static String subject(WaitForArguments args) {

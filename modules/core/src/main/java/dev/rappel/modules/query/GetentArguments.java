@@ -3,6 +3,7 @@ package dev.rappel.modules.query;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,10 @@ public record GetentArguments(
         Optional<String> split,
 
         @Doc("Whether a missing key fails the task. Otherwise its entry is null.") @DefaultValue("true")
-        boolean failKey) {
+        boolean failKey,
+
+        @Doc("The timeout of the query.") @DefaultValue("1m")
+        Duration deadline) {
 
     private static final Set<String> ACCOUNT_DATABASES = Set.of("passwd", "group", "shadow", "gshadow");
 

@@ -10,7 +10,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.ScriptFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class GetentModule implements QueryModule<GetentArguments> {
         parameters.addAll(List.of("--", args.database()));
         args.key().ifPresent(parameters::add);
         return new ObservationMethod.Scripted<>(
-                ScriptFactory.reading("getent \"$@\"", parameters.toArray(String[]::new)), reply -> read(args, reply));
+                QueryScripts.of("getent \"$@\"", args.deadline(), parameters), reply -> read(args, reply));
     }
 
     static Value.MapValue read(GetentArguments args, ScriptResult reply) throws Failure {

@@ -3,6 +3,7 @@ package dev.rappel.modules.query;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.modules.CommaSeparated;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -10,10 +11,21 @@ import java.util.stream.Stream;
 /** Arguments of {@code package_facts}. */
 public record PackageFactsArguments(
         @Doc(
-                "The package managers to try in order: `auto`, `apt` or `rpm`. `dnf`, `dnf5`, `yum` and `zypper` mean `rpm`."
-                        + " The first one that has packages is used.")
+                "The package managers to try in order: `auto`, `apt` or `rpm`. `dnf`, `dnf5`, `yum` and `zypper` mean `rpm`.")
         @DefaultValue("[auto]")
-        List<String> manager) {
+        List<String> manager,
+
+        @Doc("Whether to list the packages of the `first` manager that has any, or of `all`.") @DefaultValue("first")
+        Strategy strategy,
+
+        @Doc("The timeout of the query.") @DefaultValue("1m")
+        Duration deadline) {
+
+    /** Which of the managers are queried. */
+    public enum Strategy {
+        FIRST,
+        ALL
+    }
 
     public PackageFactsArguments {
         var _ = resolve(manager);

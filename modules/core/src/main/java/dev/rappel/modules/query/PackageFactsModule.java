@@ -11,6 +11,7 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,8 +43,11 @@ public final class PackageFactsModule implements QueryModule<PackageFactsArgumen
 
     @Override
     public ObservationMethod<Value.MapValue> observe(ModuleCall<PackageFactsArguments> call) {
-        String[] managers = PackageFactsArguments.resolve(call.args().manager()).toArray(String[]::new);
-        return new ObservationMethod.Scripted<>(ScriptFactory.reading(SCRIPT, managers), PackageFactsModule::read);
+        PackageFactsArguments args = call.args();
+        List<String> parameters = new ArrayList<>(List.of(args.strategy().name().toLowerCase(Locale.ROOT)));
+        parameters.addAll(PackageFactsArguments.resolve(args.manager()));
+        return new ObservationMethod.Scripted<>(
+                QueryScripts.of(SCRIPT, args.deadline(), parameters), PackageFactsModule::read);
     }
 
     static Value.MapValue read(ScriptResult reply) throws Failure {

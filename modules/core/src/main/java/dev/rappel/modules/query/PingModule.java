@@ -9,7 +9,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.ScriptFactory;
+import java.util.List;
 
 /** Checks that a host can run a script. */
 public final class PingModule implements QueryModule<PingArguments> {
@@ -32,7 +32,7 @@ public final class PingModule implements QueryModule<PingArguments> {
 
     @Override
     public ObservationMethod<Value.MapValue> observe(ModuleCall<PingArguments> call) {
-        return new ObservationMethod.Scripted<>(ScriptFactory.reading(":"), reply -> {
+        return new ObservationMethod.Scripted<>(QueryScripts.of(":", call.args().deadline(), List.of()), reply -> {
             var _ = QueryModule.output(reply, "cannot run a script", "check the user's login shell");
             if (call.args().data().equals("crash")) {
                 throw Failure.of(Failure.Kind.FAILED, "ping failed as requested by `data: crash`");

@@ -10,6 +10,7 @@ import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 public final class ServiceFactsModule implements QueryModule<ServiceFactsArguments> {
     public static final ModuleSpec<ServiceFactsArguments> SPEC = ModuleSpec.of(
                     "service_facts", ServiceFactsArguments.class, """
-        Lists the services of a host that runs systemd, including those that `service --status-all` \
+        Lists the systemd services of a host, and those that `service --status-all` \
         reports. Use `register` to read the result.\
         """, """
         - service_facts:
@@ -47,7 +48,8 @@ public final class ServiceFactsModule implements QueryModule<ServiceFactsArgumen
 
     @Override
     public ObservationMethod<Value.MapValue> observe(ModuleCall<ServiceFactsArguments> call) {
-        return new ObservationMethod.Scripted<>(ScriptFactory.reading(SCRIPT), ServiceFactsModule::read);
+        return new ObservationMethod.Scripted<>(
+                QueryScripts.of(SCRIPT, call.args().deadline(), List.of()), ServiceFactsModule::read);
     }
 
     static Value.MapValue read(ScriptResult reply) throws Failure {

@@ -1,5 +1,7 @@
 # shellcheck shell=sh
-# Prints the packages of the first manager among the arguments that has any, as tab-separated fields.
+# Prints packages as tab-separated fields. $1: `first` or `all`, for the managers that follow and have any packages.
+strategy=$1 found=
+shift
 for manager; do
   list=
   if [ "$manager" = apt ] && command -v dpkg-query > /dev/null; then
@@ -11,8 +13,10 @@ for manager; do
   fi
   if [ -n "$list" ]; then
     printf '%s\n' "$list"
-    exit 0
+    found=yes
+    [ "$strategy" = all ] || break
   fi
 done
+[ -z "$found" ] || exit 0
 echo "no packages found with: $*" >&2
 exit 1

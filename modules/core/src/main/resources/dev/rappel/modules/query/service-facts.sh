@@ -4,10 +4,6 @@
 #   unit NAME LOAD ACTIVE SUB DESCRIPTION
 #   file NAME UNIT_FILE_STATE ACTIVE    ACTIVE is only queried for units that are not loaded
 has() { command -v "$1" > /dev/null; }
-if [ ! -d /run/systemd/system ]; then
-  echo "systemd is not running" >&2
-  exit 1
-fi
 if has chkconfig; then
   if chkconfig --list 2> /dev/null | grep -Eq '0:(on|off)'; then
     echo "SysV services managed by chkconfig are not supported" >&2
@@ -15,6 +11,11 @@ if has chkconfig; then
   fi
 elif has service; then
   service --status-all 2> /dev/null < /dev/null | sed 's/^/sysv /'
+fi
+if [ ! -d /run/systemd/system ]; then
+  has service && exit 0
+  echo "systemd is not running" >&2
+  exit 1
 fi
 units=$(systemctl list-units --no-pager --no-legend --plain --full --all --type service) || exit
 files=$(systemctl list-unit-files --no-pager --no-legend --full --all --type service) || exit

@@ -3,7 +3,6 @@ package dev.rappel.modules.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.SecretTexts;
@@ -34,10 +33,13 @@ class QueryModulesTest {
 
     @Test
     void ping_returns_its_data() throws Exception {
-        assertThat(at(Rounds.observe(new LocalHost(), new PingModule(), ModuleCall.of(new PingArguments("x"))), "ping"))
+        assertThat(at(
+                        Rounds.observe(
+                                new LocalHost(), new PingModule(), Arguments.call(PingArguments.class, "{data: x}")),
+                        "ping"))
                 .isEqualTo(new Value.Text("x"));
-        assertThatThrownBy(() ->
-                        Rounds.observe(new LocalHost(), new PingModule(), ModuleCall.of(new PingArguments("crash"))))
+        assertThatThrownBy(() -> Rounds.observe(
+                        new LocalHost(), new PingModule(), Arguments.call(PingArguments.class, "{data: crash}")))
                 .isInstanceOf(Failure.class);
     }
 

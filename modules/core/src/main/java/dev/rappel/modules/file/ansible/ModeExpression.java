@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An octal or symbolic mode. Unlike a {@link FileMode}, it may depend on the current mode, as {@code g+w} does. */
-record ModeExpression(String written) {
+public record ModeExpression(String written) {
     private static final Pattern OCTAL = Pattern.compile("(?:0o)?0*([0-7]{1,4})");
     private static final Pattern CLAUSE = Pattern.compile("(a|[ugo]*)((?:[-+=][rwxXstugo]*)*)");
     private static final Pattern OPERATION = Pattern.compile("([-+=])([^-+=]*)");
@@ -14,7 +14,7 @@ record ModeExpression(String written) {
     /** The classes of users, in the order of their bits from the lowest. */
     private static final String CLASSES = "ogu";
 
-    ModeExpression {
+    public ModeExpression {
         if (!OCTAL.matcher(written).matches()
                 && !Stream.of(written.split(",", -1)).allMatch(CLAUSE.asMatchPredicate())) {
             throw new IllegalArgumentException(
@@ -27,7 +27,7 @@ record ModeExpression(String written) {
     }
 
     /** Returns the new permission bits of an entry. */
-    int apply(int before, boolean directory, int umask) {
+    public int apply(int before, boolean directory, int umask) {
         Matcher octal = OCTAL.matcher(written);
         if (octal.matches()) {
             return Integer.parseInt(octal.group(1), 8);

@@ -9,14 +9,14 @@ import java.util.Optional;
  *
  * @param setsOwner whether the task's {@code owner} and {@code group} apply
  */
-record Permissions(boolean setsOwner, Optional<ModeExpression> mode) {
+public record Permissions(boolean setsOwner, Optional<ModeExpression> mode) {
     /** Leaves an existing entry as it is, and gives a new one the host's defaults. */
     static final Permissions DEFAULT = new Permissions(false, Optional.empty());
 
     /** Sets only the owner and group. */
     static final Permissions OWNER = new Permissions(true, Optional.empty());
 
-    static Permissions of(Optional<String> mode) {
+    public static Permissions of(Optional<String> mode) {
         return new Permissions(true, mode.map(ModeExpression::new));
     }
 
@@ -29,7 +29,7 @@ record Permissions(boolean setsOwner, Optional<ModeExpression> mode) {
      *
      * @param accounts a state that has the task's owner and group as resolved on the host
      */
-    PathEntry.Owned apply(PathEntry.Owned before, boolean directory, PathState accounts, int umask) {
+    public PathEntry.Owned apply(PathEntry.Owned before, boolean directory, PathState accounts, int umask) {
         Optional<PathState.Account> owner = accounts.owner().filter(o -> setsOwner && o.uid() != before.uid());
         Optional<PathState.Account> group = accounts.group().filter(g -> setsOwner && g.gid() != before.gid());
         int bits = before.mode();

@@ -21,11 +21,12 @@ import java.util.stream.Stream;
 /**
  * The entries of an archive.
  *
+ * @param members the entries under their listed names, including those for the destination itself
  * @param sha256 the hash of the concatenated contents of its files
  * @param owners the distinct owners of a tar's entries; none for a zip
  */
-record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
-    static final ArchiveListing EMPTY = new ArchiveListing(List.of(), "", List.of());
+record ArchiveListing(List<Entry> entries, List<Entry> members, String sha256, List<Owner> owners) {
+    static final ArchiveListing EMPTY = new ArchiveListing(List.of(), List.of(), "", List.of());
 
     /**
      * A file owner as recorded in a tar archive. On extraction, tar uses the name if the host knows it, and otherwise
@@ -34,21 +35,27 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     record Owner(String user, String uid, String group, String gid) {}
 
     private static final Pattern NAMED_LINE = Pattern.compile("named \\S+ ([^/]+)/(.+?) +\\d+ \\S+ \\S+ (\".*)");
-    private static final Pattern NUMERIC_LINE = Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ (\".*)");
+    private static final Pattern NUMERIC_LINE = Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ +(\".*)");
 
     /**
      * An archive entry.
      *
      * @param type as printed by ls: {@code -}, {@code d} or {@code l}; {@code h} for a hard link
      * @param target the target of a symbolic or hard link
+     * @param ids {@code uid/gid}; empty in a zip
+     * @param modified the UTC time to the second, as in {@code 2020-01-31 23:59:59}; empty in a zip
      */
-    record Entry(char type, int mode, long size, String name, String target) {}
+    record Entry(char type, int mode, long size, String name, String target, String ids, String modified) {
+        Entry normalized() {
+            return new Entry(type, mode, size, normalize(name), target, ids, modified);
+        }
+    }
 
     /** Matches the generic line that tar prints after the actual error. */
     private static final Pattern TAR_EXIT_LINE = Pattern.compile("exiting now|Exiting with failure status");
 
     private static final Pattern LINE =
-            Pattern.compile("([-a-zA-Z])([-rwxsStT]{9})\\S* +\\S+ +(\\d+) \\S+ \\S+ \"((?:[^\"\\\\]|\\\\.)*)\"/?"
+            Pattern.compile("([-a-zA-Z])([-rwxsStT]{9})\\S* +\\S+ +(\\d+) \\S+ \\S+ +\"((?:[^\"\\\\]|\\\\.)*)\"/?"
                     + "(?: (?:->|link to) \"((?:[^\"\\\\]|\\\\.)*)\")?");
     private static final Pattern ZIP_LINE =
             Pattern.compile("([-dl?])(\\S{6,9}) +\\S+ +\\S+ +(\\d+) +\\S+ +\\S+ +\\S+ +\\S+ (.*)");
@@ -57,15 +64,17 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     private static final Map<List<String>, ArchiveListing> CACHE = new HashMap<>();
 
     /** Lists a local archive. The result is cached for all hosts. */
-    static ArchiveListing listLocal(UnarchiveArguments args, FileContent.Local archive)
+    static ArchiveListing listLocal(ArchiveSelection selection, FileContent.Local archive)
             throws Failure, InterruptedException {
         List<String> key = new ArrayList<>(List.of(archive.sha256()));
-        key.addAll(args.selectionArguments());
+        key.addAll(selection.arguments());
         CACHE_LOCK.lockInterruptibly();
         try {
             ArchiveListing known = CACHE.get(key);
             if (known == null) {
-                known = of(args, LocalShell.run(args.listing(archive.file().toString())));
+                known = of(
+                        selection,
+                        LocalShell.run(selection.listing(archive.file().toString())));
                 CACHE.put(key, known);
             }
             return known;
@@ -74,11 +83,11 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
         }
     }
 
-    /** Parses the result of {@link UnarchiveArguments#listing}. */
-    static ArchiveListing of(UnarchiveArguments args, ScriptResult reply) throws Failure {
-        ArchiveListing listing = read(args.isZip(), reply.out());
+    /** Parses the result of {@link ArchiveSelection#listing}. */
+    static ArchiveListing of(ArchiveSelection selection, ScriptResult reply) throws Failure {
+        ArchiveListing listing = read(selection.zip(), reply.out());
         if (!reply.ok() || listing.entries.isEmpty()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot read the archive " + args.archive())
+            throw Failure.of(Failure.Kind.FAILED, "cannot read the archive " + selection.name())
                     .why(
                             reply.ok()
                                     ? "it is empty"
@@ -93,7 +102,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
 
     /** Parses a tar or zip listing. */
     static ArchiveListing read(boolean zip, String printed) {
-        List<Entry> entries = new ArrayList<>();
+        List<Entry> members = new ArrayList<>();
         String sha256 = "";
         for (String line : printed.lines().toList()) {
             Matcher found = (zip ? ZIP_LINE : LINE).matcher(line);
@@ -101,22 +110,27 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
                 String name = zip ? found.group(4) : unquoted(found.group(4));
                 // Zips created on non-Unix systems record neither type nor mode.
                 char type = zip && name.endsWith("/") ? 'd' : found.group(1).charAt(0);
-                Entry entry = new Entry(
+                String[] columns = line.split(" +", 6);
+                members.add(new Entry(
                         type == '?' ? '-' : type,
                         mode(found.group(2)),
                         Long.parseLong(found.group(3)),
-                        normalize(name),
-                        zip || found.group(5) == null ? "" : unquoted(found.group(5)));
-                // Options such as --strip-components can leave the name empty.
-                if (!entry.name.isEmpty()) {
-                    entries.add(entry);
-                }
+                        type == 'd' && !name.endsWith("/") ? name + "/" : name,
+                        zip || found.group(5) == null ? "" : unquoted(found.group(5)),
+                        zip ? "" : columns[1],
+                        zip ? "" : columns[3] + " " + columns[4].replaceFirst("\\..*", "")));
             }
             if (!line.startsWith("named ")) {
                 sha256 = line;
             }
         }
-        return new ArchiveListing(List.copyOf(entries), sha256.split(" ", 2)[0], zip ? List.of() : owners(printed));
+        // Options such as --strip-components can leave a name empty.
+        List<Entry> entries = members.stream()
+                .map(Entry::normalized)
+                .filter(entry -> !entry.name.isEmpty())
+                .toList();
+        return new ArchiveListing(
+                entries, List.copyOf(members), sha256.split(" ", 2)[0], zip ? List.of() : owners(printed));
     }
 
     /**

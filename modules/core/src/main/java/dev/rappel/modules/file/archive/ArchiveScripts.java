@@ -19,7 +19,7 @@ final class ArchiveScripts {
      */
     static final String LIST_TAR = """
         exec 4>&1
-        tar --numeric-owner --quoting-style=c --show-transformed-names -Ptvf "$@" || exit
+        TZ=UTC0 tar --numeric-owner --full-time --quoting-style=c --show-transformed-names -Ptvf "$@" || exit
         { tar --quoting-style=c --show-transformed-names -xvvOf "$@" 2>&3 | sha256sum >&4; } 3>&1 |
           sort -u -k 2,2 | sed 's/^/named /'
         """;
@@ -93,6 +93,14 @@ final class ArchiveScripts {
         cd -- "$1" || exit
         shift
         tar --no-overwrite-dir --keep-directory-symlink -xpf "$@"
+        """;
+
+    /** Like {@link #UNTAR}, with tar's defaults: directories are updated too, and the umask applies except to root. */
+    static final String UNTAR_WITH_DIRECTORIES = """
+        cd -- "$1" || exit
+        shift
+        umask "${rappel_umask:-022}"
+        tar --keep-directory-symlink -xf "$@"
         """;
 
     /** Like {@link #UNTAR}, for a zip archive. */

@@ -8,16 +8,11 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.MutuallyExclusive;
-import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Arguments of {@code unarchive}. Names follow Ansible where the meaning is the same. */
 @MutuallyExclusive(
@@ -83,8 +78,7 @@ public record UnarchiveArguments(
     }
 
     private static boolean isZip(Optional<String> archive) {
-        return archive.filter(a -> a.toLowerCase(Locale.ROOT).matches(".*\\.(zip|jar|war)"))
-                .isPresent();
+        return archive.filter(ArchiveSelection::isZipName).isPresent();
     }
 
     boolean isZip() {
@@ -105,33 +99,12 @@ public record UnarchiveArguments(
         return owner.isPresent() || group.isPresent() || mode.isPresent();
     }
 
-    /** The arguments for tar or unzip that follow the archive's name. */
-    List<String> selectionArguments() {
-        List<String> arguments = new ArrayList<>(extraOpts);
-        if (isZip()) {
-            arguments.addAll(include);
-            if (!exclude.isEmpty()) {
-                arguments.add("-x");
-                arguments.addAll(exclude);
-            }
-        } else {
-            exclude.forEach(entry -> arguments.add("--exclude=" + entry));
-            arguments.add("--");
-            arguments.addAll(include);
-        }
-        return arguments;
+    ArchiveSelection selection() {
+        return new ArchiveSelection(archive(), isZip(), include, exclude, extraOpts, deadline);
     }
 
     /** Creates a script with the task's deadline and the given parameters. */
     Script script(String text, List<String> first, List<String> additional) {
-        List<Value> arguments = Stream.concat(first.stream(), additional.stream())
-                .<Value>map(Value.Text::new)
-                .toList();
-        return new Script(text, arguments, new LinkedHashMap<>(), deadline);
-    }
-
-    /** Returns the script that lists the archive at this path. */
-    Script listing(String path) {
-        return script(isZip() ? ArchiveScripts.LIST_ZIP : ArchiveScripts.LIST_TAR, List.of(path), selectionArguments());
+        return selection().script(text, first, additional);
     }
 }

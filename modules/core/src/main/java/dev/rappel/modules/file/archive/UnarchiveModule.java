@@ -21,17 +21,13 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.file.path.NearestParent;
 import dev.rappel.modules.file.path.PathChangeSteps;
-import dev.rappel.modules.file.path.PathEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Extracts an archive into a directory. */
 public final class UnarchiveModule implements Module<UnarchiveArguments, UnpackedState> {
@@ -75,14 +71,14 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         Optional<FileContent.Local> sent = sent(call);
         ArchiveListing archive;
         if (sent.isPresent()) {
-            archive = ArchiveListing.listLocal(args, sent.get());
+            archive = ArchiveListing.listLocal(args.selection(), sent.get());
         } else {
             String path = args.hostSrc().orElseThrow();
-            ScriptResult listed = host.run(args.listing(path));
+            ScriptResult listed = host.run(args.selection().listing(path));
             if (!listed.ok() && !exists(host, args, path)) {
                 return UnpackedState.NO_ARCHIVE;
             }
-            archive = ArchiveListing.of(args, listed);
+            archive = ArchiveListing.of(args.selection(), listed);
         }
         List<String> directory = List.of(args.dest());
         UnpackedState seen = UnpackedState.read(
@@ -106,42 +102,9 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                 .ok();
     }
 
-    /** If an earlier task creates the destination, all entries are new. */
     @Override
     public UnpackedState predict(UnpackedState observed, ModuleCall<UnarchiveArguments> call, List<Act> earlier) {
-        HostPath directory = call.args().directory();
-        List<FileEffect.DirectoryCreated> made = earlier.stream()
-                .flatMap(act -> act.effects(FileEffect.DirectoryCreated.class))
-                .filter(effect -> effect.path().isIn(directory))
-                .toList();
-        Optional<String> inheritedGroup = made.stream()
-                .filter(effect -> effect.path().equals(directory))
-                .map(FileEffect.DirectoryCreated::permissions)
-                .filter(NearestParent::isSetgid)
-                .map(PathEntry.Owned::group)
-                .findFirst();
-        UnpackedState state = observed.directory().isEmpty() && !made.isEmpty()
-                ? new UnpackedState(
-                        observed.archive(),
-                        Optional.of(directory),
-                        true,
-                        Map.of(),
-                        false,
-                        false,
-                        observed.ownership().withInheritedGroup(inheritedGroup))
-                : observed;
-        Set<HostPath> paths = state.paths().collect(Collectors.toSet());
-        return earlier.stream().anyMatch(act -> touches(act, paths)) ? state.decidedLater() : state;
-    }
-
-    private static boolean touches(Act act, Set<HostPath> paths) {
-        return act.kind().changes()
-                && (paths.stream()
-                                .anyMatch(path -> path.text().equals(act.place())
-                                        || (act.kind() == Act.Kind.REMOVE
-                                                && path.text().startsWith(act.place() + "/")))
-                        || act.effects(FileEffect.Unpacked.class)
-                                .anyMatch(archive -> paths.stream().anyMatch(archive::affects)));
+        return observed.after(earlier, call.args().directory());
     }
 
     /** Later tasks may depend on any of the extracted files. */
@@ -161,7 +124,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                             "download it in an earlier task, or correct `src`",
                             Change.Lifted.BY_ACTS);
         }
-        Optional<FileOwnership.Obstacle> obstacle = state.obstacle(args);
+        Optional<FileOwnership.Obstacle> obstacle = state.obstacle(args.archive(), args.directory());
         if (obstacle.isPresent()) {
             return obstacle.get().blocked();
         }
@@ -172,15 +135,8 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
             return new Change.Blocked<>(
                     "the task's user has no write permission on " + args.dest(), "add `become: true` to the task");
         }
-        long replaced = state.replaced().size();
-        long fresh =
-                state.archive().entries().stream().filter(e -> e.type() != 'd').count() - replaced;
-        String description = "unpacks %s: %s new, %s replaced"
-                        .formatted(args.archive(), fresh, replaced)
-                        .replace(" 0 new,", "")
-                        .replace(", 0 replaced", "")
-                + ", "
-                + state.ownership().describe(args);
+        String description = state.describe(args.archive()) + ", "
+                + state.ownership().describe(args.owner(), args.group(), args.extraOpts());
         return new Change.Some<>(
                 List.of(Act.quiet(
                                 Act.Kind.CHANGE,
@@ -219,7 +175,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         steps.add(new Step.Run(args.script(
                 args.isZip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR,
                 List.of(dest, args.hostSrc().orElse(place.text())),
-                args.selectionArguments())));
+                args.selection().arguments())));
         if (args.overridesPermissions()) {
             steps.add(new Step.Run(args.script(
                     ArchiveScripts.SET_PERMISSIONS,

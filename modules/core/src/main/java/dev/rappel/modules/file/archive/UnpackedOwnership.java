@@ -48,15 +48,11 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
     }
 
     /** Returns each {@code owner:group} that the files will have. */
-    String describe(UnarchiveArguments args) {
-        boolean restores = !restored.isEmpty()
-                && !args.extraOpts().contains("--no-same-owner")
-                && !args.extraOpts().contains("-o");
+    String describe(Optional<String> owner, Optional<String> group, List<String> extraOpts) {
+        boolean restores = !restored.isEmpty() && !extraOpts.contains("--no-same-owner") && !extraOpts.contains("-o");
         return (restores ? restored : List.of(creator))
                 .stream()
-                        .map(names -> args.owner().orElse(names.user())
-                                + ":"
-                                + args.group().orElse(names.group()))
+                        .map(names -> owner.orElse(names.user()) + ":" + group.orElse(names.group()))
                         .distinct()
                         .collect(Collectors.joining(" and "));
     }

@@ -1,12 +1,16 @@
 package dev.rappel.modules.file.archive;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.modules.file.archive.ArchiveListing.Entry;
+import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.NearestParent;
+import dev.rappel.modules.file.path.PathEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -62,15 +66,23 @@ record UnpackedState(
      * @param target the target, if it is a link
      * @param isDirectory whether it is a directory or a link to one
      */
-    record Present(int mode, String changed, boolean owned, long size, Optional<String> target, boolean isDirectory) {}
+    record Present(
+            int mode,
+            String uid,
+            String gid,
+            String changed,
+            boolean owned,
+            long size,
+            Optional<String> target,
+            boolean isDirectory) {
+        boolean isRegularFile() {
+            return (mode & TYPE) == FILE;
+        }
+    }
 
     /** Parses the output of {@link ArchiveScripts#INSPECT}. */
     static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
-        Map<String, String> output = new HashMap<>();
-        for (String line : reply.out().lines().toList()) {
-            String[] words = line.split(" ", 2);
-            output.put(words[0], words.length > 1 ? words[1] : "");
-        }
+        Map<String, String> output = byFirstWord(reply);
         if (output.containsKey("none")) {
             return new UnpackedState(
                     archive, Optional.empty(), false, Map.of(), false, false, UnpackedOwnership.parse(output));
@@ -89,6 +101,8 @@ record UnpackedState(
                     name,
                     new Present(
                             mode,
+                            found[1],
+                            found[2],
                             found[4],
                             output.getOrDefault("owner", found[1]).equals(found[1])
                                     && output.getOrDefault("group", found[2]).equals(found[2]),
@@ -105,6 +119,16 @@ record UnpackedState(
                 false,
                 false,
                 UnpackedOwnership.parse(output));
+    }
+
+    /** Maps the first word of each line of output to the rest of the line. */
+    static Map<String, String> byFirstWord(ScriptResult reply) {
+        Map<String, String> output = new HashMap<>();
+        for (String line : reply.out().lines().toList()) {
+            String[] words = line.split(" ", 2);
+            output.put(words[0], words.length > 1 ? words[1] : "");
+        }
+        return output;
     }
 
     /**
@@ -128,6 +152,43 @@ record UnpackedState(
     UnpackedState comparedTo(ScriptResult sum) {
         boolean equal = sum.ok() && sum.out().startsWith(archive.sha256());
         return new UnpackedState(archive, directory, writable, there, equal, later, ownership);
+    }
+
+    /** Predicts the state after earlier acts. If one creates the destination, all entries are new. */
+    UnpackedState after(List<Act> earlier, HostPath dest) {
+        List<FileEffect.DirectoryCreated> made = earlier.stream()
+                .flatMap(act -> act.effects(FileEffect.DirectoryCreated.class))
+                .filter(effect -> effect.path().isIn(dest))
+                .toList();
+        Optional<String> inheritedGroup = made.stream()
+                .filter(effect -> effect.path().equals(dest))
+                .map(FileEffect.DirectoryCreated::permissions)
+                .filter(NearestParent::isSetgid)
+                .map(PathEntry.Owned::group)
+                .findFirst();
+        UnpackedState state = directory.isEmpty() && !made.isEmpty()
+                ? new UnpackedState(
+                        archive,
+                        Optional.of(dest),
+                        true,
+                        Map.of(),
+                        false,
+                        false,
+                        ownership.withInheritedGroup(inheritedGroup))
+                : this;
+        Set<HostPath> paths = state.paths().collect(Collectors.toSet());
+        return earlier.stream().anyMatch(act -> touches(act, paths)) ? state.decidedLater() : state;
+    }
+
+    /** Whether an act changes or removes one of the paths. */
+    static boolean touches(Act act, Set<HostPath> paths) {
+        return act.kind().changes()
+                && (paths.stream()
+                                .anyMatch(path -> path.text().equals(act.place())
+                                        || (act.kind() == Act.Kind.REMOVE
+                                                && path.text().startsWith(act.place() + "/")))
+                        || act.effects(FileEffect.Unpacked.class)
+                                .anyMatch(unpacked -> paths.stream().anyMatch(unpacked::affects)));
     }
 
     /** Returns the state after extraction. */
@@ -159,7 +220,7 @@ record UnpackedState(
             case 'd' -> found.isDirectory;
             case 'l' -> found.target.equals(Optional.of(entry.target()));
             case '-' ->
-                found.owned && (found.mode & TYPE) == FILE && found.size == entry.size() && hasMode(found, entry, args);
+                found.owned && found.isRegularFile() && found.size == entry.size() && hasMode(found, entry, args);
             default -> found.owned;
         };
     }
@@ -169,6 +230,16 @@ record UnpackedState(
         // chown clears the setuid and setgid bits, and unzip never sets them.
         boolean whole = args.mode().isPresent() || !(args.isZip() || args.overridesPermissions());
         return mode < 0 || ((found.mode ^ mode) & (whole ? 07777 : 0777)) == 0;
+    }
+
+    /** Describes how many files an extraction creates and replaces. */
+    String describe(String archiveName) {
+        long replaced = replaced().size();
+        long fresh = archive.entries().stream().filter(e -> e.type() != 'd').count() - replaced;
+        return "unpacks %s: %s new, %s replaced"
+                .formatted(archiveName, fresh, replaced)
+                .replace(" 0 new,", "")
+                .replace(", 0 replaced", "");
     }
 
     /** The names that do not exist yet, parents before children. */
@@ -192,21 +263,21 @@ record UnpackedState(
     }
 
     /** Returns the reason the archive cannot be extracted, if any. */
-    Optional<FileOwnership.Obstacle> obstacle(UnarchiveArguments args) {
+    Optional<FileOwnership.Obstacle> obstacle(String archiveName, HostPath dest) {
         Optional<String> bad = archive.obstacle();
         if (bad.isPresent()) {
             return Optional.of(new FileOwnership.Obstacle(
-                    args.archive() + " " + bad.get(),
+                    archiveName + " " + bad.get(),
                     "skip the entry with `exclude`, or rebuild the archive",
                     Change.Lifted.NEVER));
         }
         if (later) {
-            return Optional.of(FileOwnership.unpredictable(args.directory()));
+            return Optional.of(FileOwnership.unpredictable(dest));
         }
         if (directory.isEmpty()) {
             return Optional.of(new FileOwnership.Obstacle(
-                    "no such directory: " + args.dest(),
-                    "create it first: `file: {path: " + args.dest() + ", state: directory}`",
+                    "no such directory: " + dest.text(),
+                    "create it first: `file: {path: " + dest.text() + ", state: directory}`",
                     Change.Lifted.BY_PROGRAMS));
         }
         Set<String> directories = archive.names().stream()
@@ -217,7 +288,7 @@ record UnpackedState(
             Optional<String> why = conflict(entry.getKey(), entry.getValue(), directories.contains(entry.getKey()));
             if (why.isPresent()) {
                 return Optional.of(new FileOwnership.Obstacle(
-                        args.dest() + "/" + entry.getKey() + " is " + why.get(),
+                        dest.text() + "/" + entry.getKey() + " is " + why.get(),
                         "remove it first, or choose another `dest`",
                         Change.Lifted.BY_PROGRAMS));
             }

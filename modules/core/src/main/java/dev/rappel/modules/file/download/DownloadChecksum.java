@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.download;
 
+import dev.rappel.modules.net.UrlParts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -28,6 +29,19 @@ record DownloadChecksum(String algorithm, String hash, String url) {
         return hash.length() == digits(algorithm) || GetUrlArguments.isAddress(url)
                 ? Optional.of(new DownloadChecksum(algorithm, hash, url))
                 : Optional.empty();
+    }
+
+    /** Parses a checksum as Ansible does, which also accepts file URLs and ignores separators in a hash. */
+    static DownloadChecksum parseLeniently(String written) {
+        String[] parts = written.split(":", 2);
+        String value = parts[parts.length - 1];
+        if (parts[0].matches("md5|sha(1|224|256|384|512)") && value.matches("(?s)(https?|ftp|file):/.*")) {
+            return new DownloadChecksum(parts[0], "", UrlParts.of(value).url());
+        }
+        return parse(parts[0] + ":" + value.replaceAll("\\W", ""))
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "`checksum` must be md5, sha1, sha224, sha256, sha384 or sha512, then `:`, then a hash of that kind or the URL of a checksum file"));
     }
 
     private static int digits(String algorithm) {

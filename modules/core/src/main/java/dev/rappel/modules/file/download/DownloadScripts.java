@@ -1,15 +1,18 @@
 package dev.rappel.modules.file.download;
 
-import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathChangeSteps;
-import dev.rappel.modules.file.path.PathEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** Scripts that download a file or verify an existing one. */
 final class DownloadScripts {
@@ -25,9 +28,11 @@ final class DownloadScripts {
      * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code sha256sum}, {@code
      * sha256sum --tag} or {@code openssl dgst}, or from a bare hash.
      */
-    private static final String FUNCTIONS = """
+    static final String FUNCTIONS = """
         get() {
-          if command -v curl >/dev/null; then
+          if [ "${url#file://}" != "$url" ]; then
+            cat -- "${url#file://}"
+          elif command -v curl >/dev/null; then
             printf '%s' "$curl" | curl -fsSLg -K -
           elif command -v wget >/dev/null; then
             printf '%s' "$wget" >"$1" &&
@@ -114,10 +119,10 @@ final class DownloadScripts {
         """;
 
     /** Extends a path query with a checksum test, whose result is the last line of output. */
-    static Script check(Script query, ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
+    static Script check(Script query, Download download, DownloadChecksum checksum) {
         List<Value> parameters = new ArrayList<>(query.parameters());
-        parameters.addAll(checksumParameters(call, checksum));
-        return new Script(query.text() + FUNCTIONS + CHECK, parameters, environment(call), query.deadline());
+        parameters.addAll(checksumParameters(download, checksum));
+        return new Script(query.text() + FUNCTIONS + CHECK, parameters, download.variables(), query.deadline());
     }
 
     /** Whether the output of {@link #check} reports a matching checksum. */
@@ -125,66 +130,39 @@ final class DownloadScripts {
         return printed.lines().anyMatch("genuine"::equals);
     }
 
-    /**
-     * Returns a script that downloads the file, verifies it, moves it into place and prints its
-     * SHA-256.
-     */
-    static Script fetch(
-            ModuleCall<GetUrlArguments> call, HostPath target, PathEntry.Owned permissions, Optional<String> ids) {
-        GetUrlArguments args = call.args();
-        List<Value> parameters =
-                new ArrayList<>(checksumParameters(call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
-        parameters.add(new Value.Secret(new Value.Text(curl(args, args.url()))));
-        parameters.add(new Value.Secret(new Value.Text(wget(args, args.url()))));
-        parameters.add(call.text("url", args.url()));
+    /** Returns a script that downloads the file, verifies it, moves it into place and prints its SHA-256. */
+    static Script fetch(Download download, HostPath target, int mode, Optional<String> ids) {
+        List<Value> parameters = new ArrayList<>(
+                checksumParameters(download, download.checksum().orElse(new DownloadChecksum("sha256", "", ""))));
+        parameters.addAll(download.request(download.url(), "url"));
         parameters.add(new Value.Text(target.stagingPath().text()));
         parameters.add(new Value.Text(target.text()));
-        parameters.add(new Value.Text(PathChangeSteps.octal(permissions)));
+        parameters.add(new Value.Text(PathChangeSteps.octal(mode)));
         parameters.add(new Value.Text(ids.orElse("")));
-        return new Script(FUNCTIONS + FETCH, parameters, environment(call), args.deadline());
+        return new Script(FUNCTIONS + FETCH, parameters, download.variables(), download.deadline());
     }
 
-    private static List<Value> checksumParameters(ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
-        GetUrlArguments args = call.args();
-        return List.of(
+    /** Runs the steps of an act, and returns the SHA-256 of the file if one was downloaded. */
+    static Optional<String> run(HostAccess host, Act act) throws Failure, InterruptedException {
+        Optional<String> sha256 = Optional.empty();
+        for (Step step : act.steps()) {
+            ScriptResult result = StepRunner.run(host, step);
+            if (!result.ok()) {
+                throw StepRunner.failure(act.subject() + " was not changed", result);
+            }
+            if (!result.out().isBlank()) {
+                sha256 = Optional.of(result.out().strip());
+            }
+        }
+        return sha256;
+    }
+
+    private static List<Value> checksumParameters(Download download, DownloadChecksum checksum) {
+        List<Value> parameters = new ArrayList<>(List.of(
                 new Value.Text(checksum.algorithm()),
                 new Value.Text(checksum.hash()),
-                call.text("url", args.name()),
-                new Value.Secret(new Value.Text(curl(args, checksum.url()))),
-                new Value.Secret(new Value.Text(wget(args, checksum.url()))),
-                call.text("checksum", checksum.url()));
-    }
-
-    private static SequencedMap<String, Value> environment(ModuleCall<GetUrlArguments> call) {
-        return call.texts("environment", call.args().environment());
-    }
-
-    private static String curl(GetUrlArguments args, String url) {
-        StringBuilder config = new StringBuilder();
-        config.append("url = ").append(quoted(url));
-        config.append("connect-timeout = ").append(args.timeout()).append('\n');
-        config.append("speed-limit = 1\nspeed-time = ").append(args.timeout()).append('\n');
-        if (args.trusts(url)) {
-            args.headers().forEach((name, value) -> config.append("header = ").append(quoted(name + ": " + value)));
-            args.urlUsername().ifPresent(user -> config.append("user = ").append(quoted(user + ":" + args.password())));
-        }
-        return config.append(args.validateCerts() ? "" : "insecure\n").toString();
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n";
-    }
-
-    private static String wget(GetUrlArguments args, String url) {
-        StringBuilder config = new StringBuilder();
-        config.append("timeout = ").append(args.timeout()).append('\n');
-        if (args.trusts(url)) {
-            args.headers().forEach((name, value) -> config.append("header = %s: %s\n".formatted(name, value)));
-            args.urlUsername()
-                    .ifPresent(user -> config.append("http_user = %s\nhttp_password = %s\nauth_no_challenge = on\n"
-                            .formatted(user, args.password())));
-        }
-        return config.append(args.validateCerts() ? "" : "check_certificate = off\n")
-                .toString();
+                download.text("url", download.name())));
+        parameters.addAll(download.request(checksum.url(), "checksum"));
+        return parameters;
     }
 }

@@ -1,6 +1,5 @@
 package dev.rappel.modules.file.download;
 
-import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.NewContent;
@@ -11,7 +10,7 @@ import java.util.Optional;
  * Content that the host downloads. Its hash comes from the task, or is known only after the
  * download.
  */
-record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implements NewContent {
+record DownloadedContent(Download download, String sha256) implements NewContent {
     @Override
     public long size() {
         return -1;
@@ -34,12 +33,11 @@ record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implem
 
     @Override
     public String describe() {
-        return "from "
-                + (call.secret().contains("url") ? "a secret URL" : call.args().url());
+        return "from " + download.describe();
     }
 
     @Override
     public Step put(HostPath target, PathEntry.Owned permissions, Optional<String> ids, boolean differs) {
-        return new Step.Run(DownloadScripts.fetch(call, target, permissions, ids));
+        return new Step.Run(DownloadScripts.fetch(download, target, permissions.mode(), ids));
     }
 }

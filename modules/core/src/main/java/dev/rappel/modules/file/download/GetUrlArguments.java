@@ -8,9 +8,11 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.FileDestinationArguments;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.net.UrlParts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -64,7 +66,6 @@ public record GetUrlArguments(
         Map<String, String> environment) {
 
     private static final Pattern URL = Pattern.compile("(?i)(https?|ftp)://([^/?#\\s]+)\\S*");
-    private static final Pattern LINE = Pattern.compile("[^\\x00-\\x08\\x0a-\\x1f]*");
 
     public GetUrlArguments {
         var address = URL.matcher(url);
@@ -81,18 +82,7 @@ public record GetUrlArguments(
                     "`checksum` must be `sha256:` followed by 64 hexadecimal digits, as printed by `sha256sum`, or by"
                             + " the URL of a checksum file");
         }
-        headers.forEach((name, value) -> {
-            if (!name.matches("[A-Za-z0-9!#$%&'*+.^_`|~-]+")
-                    || !LINE.matcher(value).matches()) {
-                throw new IllegalArgumentException("`" + name + "` is not a valid header");
-            }
-        });
-        if (!LINE.matcher(urlUsername.orElse("") + password(urlPassword)).matches()
-                || urlUsername.filter(u -> u.contains(":")).isPresent()) {
-            throw new IllegalArgumentException(
-                    "`url_username` and `url_password` must each be a single line, and `url_username` must not contain"
-                            + " `:`");
-        }
+        ClientSettings _ = client(headers, urlUsername, urlPassword, timeout, validateCerts);
         if (urlPassword.isPresent() && urlUsername.isEmpty()) {
             throw new IllegalArgumentException("`url_password` needs `url_username`");
         }
@@ -102,7 +92,7 @@ public record GetUrlArguments(
         if (!deadline.isPositive()) {
             throw new IllegalArgumentException("`deadline` must be greater than 0");
         }
-        dest = FileDestinationArguments.named(dest, Optional.of(name(url)));
+        dest = FileDestinationArguments.named(dest, Optional.of(Download.name(url)));
         var _ = new FileDestinationArguments(
                 dest, ownership.owner(), ownership.group(), ownership.mode(), Optional.empty(), true);
     }
@@ -113,39 +103,36 @@ public record GetUrlArguments(
                 .orElse("");
     }
 
-    String password() {
-        return password(urlPassword);
+    private static ClientSettings client(
+            Map<String, String> headers,
+            Optional<String> user,
+            Optional<Value.Secret> password,
+            int timeout,
+            boolean validateCerts) {
+        return new ClientSettings(
+                headers,
+                user.map(name -> new UrlParts.Credentials(name, password(password))),
+                timeout,
+                validateCerts,
+                ClientSettings.Options.NATIVE);
+    }
+
+    Download download(Set<String> secret) {
+        return new Download(
+                url,
+                sum(),
+                client(headers, urlUsername, urlPassword, timeout, validateCerts),
+                deadline,
+                environment,
+                secret);
     }
 
     HostPath path() {
         return HostPath.of("dest", dest);
     }
 
-    /** The file name on the server. */
-    String name() {
-        return name(url);
-    }
-
-    private static String name(String url) {
-        String path = url.replaceFirst("[?#].*", "").replaceFirst("^[^:]*://[^/]*", "");
-        String name = path.substring(path.lastIndexOf('/') + 1);
-        return name.isEmpty() ? "index.html" : name;
-    }
-
     Optional<DownloadChecksum> sum() {
         return checksum.flatMap(DownloadChecksum::parse);
-    }
-
-    /**
-     * Whether credentials and headers may be sent to the given address. They are sent only to the server named in
-     * {@code url}.
-     */
-    boolean trusts(String address) {
-        return server(address).equalsIgnoreCase(server(url));
-    }
-
-    private static String server(String address) {
-        return address.replaceFirst("(?<=://)([^/?#]*).*", "$1");
     }
 
     /** Whether the string is a URL without embedded credentials. */

@@ -7,9 +7,6 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -64,7 +61,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         Optional<DownloadChecksum> unknown =
                 args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
         return new ObservationMethod.Scripted<>(
-                unknown.map(sum -> DownloadScripts.check(query.script(), call, sum))
+                unknown.map(sum -> DownloadScripts.check(query.script(), args.download(call.secret()), sum))
                         .orElseGet(query::script),
                 reply -> {
                     PathState state = query.read(reply);
@@ -117,22 +114,18 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
                 .or(() -> stays ? sha256(state.path()) : state.genuine())
                 .orElse("");
         return new FilePlacement(
-                args.path(), new DownloadedContent(call, sha256), args.ownership(), Optional.empty(), true);
+                args.path(),
+                new DownloadedContent(args.download(call.secret()), sha256),
+                args.ownership(),
+                Optional.empty(),
+                true);
     }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<GetUrlArguments> call, Act act)
             throws Failure, InterruptedException {
         ResultBuilder given = new ResultBuilder();
-        for (Step step : act.steps()) {
-            ScriptResult result = StepRunner.run(host, step);
-            if (!result.ok()) {
-                throw StepRunner.failure(act.subject() + " was not changed", result);
-            }
-            if (!result.out().isBlank()) {
-                given.put("sha256", result.out().strip());
-            }
-        }
+        DownloadScripts.run(host, act).ifPresent(sha256 -> given.put("sha256", sha256));
         return given.fields();
     }
 }

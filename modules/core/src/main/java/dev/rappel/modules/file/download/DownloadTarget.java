@@ -1,0 +1,140 @@
+package dev.rappel.modules.file.download;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.file.ansible.Permissions;
+import dev.rappel.modules.file.path.FileOwnership;
+import dev.rappel.modules.file.path.FilePlacement;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.NewContent;
+import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathPrediction;
+import dev.rappel.modules.file.path.PathQuery;
+import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.UploadedContent;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The file in which one of Ansible's modules stores a response.
+ *
+ * @param umask the login umask, which decides the mode of a new file
+ */
+public record DownloadTarget(HostPath file, PathState state, int umask, RequestedPermissions permissions) {
+    private static final String PRINT_UMASK = "echo \"umask=${rappel_umask:-022}\"\n";
+
+    /** Rejects a {@code dest} that is not a valid absolute path. */
+    public static void check(String dest) {
+        HostPath.of("dest", dest);
+    }
+
+    public static DownloadTarget inspect(HostAccess host, String dest, RequestedPermissions permissions)
+            throws Failure, InterruptedException {
+        PathQuery query = query(HostPath.of("dest", dest), permissions);
+        return read(query, host.run(script(query)), permissions);
+    }
+
+    static PathQuery query(HostPath file, RequestedPermissions permissions) {
+        return new PathQuery(file, false, Optional.of(PathQuery.Wanted.anything(0)), permissions.accounts(), false);
+    }
+
+    static Script script(PathQuery query) {
+        Script plain = query.script();
+        return new Script(
+                PRINT_UMASK + plain.text(),
+                plain.parameters(),
+                plain.environment(),
+                plain.deadline(),
+                Script.Impact.NONE);
+    }
+
+    static DownloadTarget read(PathQuery query, ScriptResult reply, RequestedPermissions permissions) throws Failure {
+        PathState state = query.read(reply);
+        int umask = Integer.parseInt(NameValueParser.pairs(reply).getOrDefault("umask", "022"), 8);
+        return new DownloadTarget(query.path(), state, umask, permissions);
+    }
+
+    /** Predicts the file after earlier acts. */
+    public DownloadTarget after(List<Act> earlier) {
+        return new DownloadTarget(file, PathPrediction.of(state, file, false, earlier), umask, permissions);
+    }
+
+    Optional<String> sha256() {
+        return state.at() instanceof PathEntry.RegularFile plain ? plain.sha256() : Optional.empty();
+    }
+
+    /** Returns the change that gives the file this content and the task's permissions. */
+    Change<DownloadTarget> diff(NewContent content) {
+        if (state.at() instanceof PathEntry.Link(var _, String target)) {
+            return new Change.Blocked<>(
+                    file.text() + " is a symbolic link to " + target,
+                    "set `dest` to the link's target, or remove the link",
+                    Change.Lifted.BY_PROGRAMS);
+        }
+        Optional<FileOwnership.Obstacle> unknownAccount = permissions.accounts().obstacle(state);
+        if (unknownAccount.isPresent()) {
+            return unknownAccount.get().blocked();
+        }
+        return switch (placement(content).diff(state.requesting(owned(content)))) {
+            case Change.None<PathState>() -> new Change.None<>();
+            case Change.Blocked<PathState>(String why, String help, Change.Lifted lifted) ->
+                new Change.Blocked<>(why, help, lifted);
+            case Change.Some<PathState>(List<Act> acts, PathState then, Set<String> unknown) ->
+                new Change.Some<>(acts, new DownloadTarget(file, then, umask, permissions), unknown);
+        };
+    }
+
+    Undo undo(NewContent content) {
+        return placement(content).undo(state);
+    }
+
+    /** Returns the change that stands in a plan for {@link #store}. */
+    public Change<DownloadTarget> planStoring(String request) {
+        return diff(new ResponseContent(request));
+    }
+
+    /** Returns the rollback of {@link #store}. */
+    public Undo undoStoring() {
+        return undo(new ResponseContent(""));
+    }
+
+    /** Uploads a response that Rappel has received. */
+    public void store(HostAccess host, String text) throws Failure, InterruptedException {
+        switch (diff(UploadedContent.of(new Value.Text(text)))) {
+            case Change.None<DownloadTarget> _ -> {}
+            case Change.Blocked<DownloadTarget>(String why, String help, var _) ->
+                throw Failure.of(Failure.Kind.FAILED, why).help(help);
+            case Change.Some<DownloadTarget> some -> {
+                for (Act act : some.acts()) {
+                    StepRunner.run(host, act.subject() + " was not changed", act.steps());
+                }
+            }
+        }
+    }
+
+    private FilePlacement placement(NewContent content) {
+        return new FilePlacement(file, content, FileOwnership.of(owned(content)), Optional.empty(), true);
+    }
+
+    /** A replacement keeps the old file's permissions, except that only root can create a file for another user. */
+    private PathEntry.Owned owned(NewContent content) {
+        PathState.Account me = state.me();
+        PathState.Account group = state.above().inheritedGroup().orElse(me);
+        PathEntry.Owned before = new PathEntry.Owned(me.uid(), group.gid(), me.user(), group.group(), 0666 & ~umask);
+        if (state.at() instanceof PathEntry.RegularFile old) {
+            boolean keepsOwner =
+                    me.uid() == 0 || me.uid() == old.owned().uid() || sha256().equals(Optional.of(content.sha256()));
+            before = keepsOwner ? old.owned() : before.mode(old.owned().mode());
+        }
+        return Permissions.of(permissions.mode()).apply(before, false, state, umask);
+    }
+}

@@ -1,0 +1,127 @@
+package dev.rappel.modules.probe;
+
+import dev.rappel.engine.value.Value;
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A request body, serialized byte for byte as Python does it for Ansible. */
+record RequestBody(String text, Optional<String> contentType) {
+    private static final String FORM = "application/x-www-form-urlencoded";
+
+    static RequestBody of(Optional<Value> body, String format) {
+        Value value = reveal(body.orElse(new Value.Nothing()));
+        return switch (format.toLowerCase(Locale.ROOT)) {
+            case "json" ->
+                new RequestBody(
+                        value instanceof Value.Text(String text) ? text : json(value), Optional.of("application/json"));
+            case "form-urlencoded" -> new RequestBody(form(value), Optional.of(FORM));
+            case "raw" ->
+                switch (value) {
+                    case Value.Nothing _ -> new RequestBody("", Optional.empty());
+                    case Value.Text(String text) -> new RequestBody(text, Optional.of(FORM));
+                    default ->
+                        throw new IllegalArgumentException(
+                                "a `body` that is not a string needs `body_format: json` or `form-urlencoded`");
+                };
+            default -> throw new IllegalArgumentException("`body_format` must be `raw`, `json` or `form-urlencoded`");
+        };
+    }
+
+    private static Value reveal(Value value) {
+        return value instanceof Value.Secret hidden ? hidden.reveal() : value;
+    }
+
+    private static String json(Value value) {
+        return switch (value) {
+            case Value.Secret hidden -> json(hidden.reveal());
+            case Value.Nothing _ -> "null";
+            case Value.Bool(boolean truth, var _) -> Boolean.toString(truth);
+            case Value.Int _, Value.Decimal _ -> string(value);
+            case Value.Scalar scalar -> quote(scalar.written());
+            case Value.ListValue(List<Value> items) ->
+                items.stream().map(RequestBody::json).collect(Collectors.joining(", ", "[", "]"));
+            case Value.MapValue(var fields) ->
+                fields.entrySet().stream()
+                        .map(field -> quote(field.getKey()) + ": " + json(field.getValue()))
+                        .collect(Collectors.joining(", ", "{", "}"));
+        };
+    }
+
+    private static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        text.chars().forEach(c -> {
+            int escape = "\"\\\n\r\t\b\f".indexOf(c);
+            if (escape >= 0) {
+                quoted.append('\\').append("\"\\nrtbf".charAt(escape));
+            } else if (c < ' ' || c > '~') {
+                quoted.append("\\u").append(HexFormat.of().toHexDigits((char) c));
+            } else {
+                quoted.append((char) c);
+            }
+        });
+        return quoted.append('"').toString();
+    }
+
+    private static String form(Value body) {
+        List<List<Value>> pairs = new ArrayList<>();
+        switch (body) {
+            case Value.Text(String text) -> {
+                return text;
+            }
+            case Value.Nothing _ -> {}
+            case Value.MapValue(var fields) ->
+                fields.forEach((name, value) -> pairs.add(List.of(new Value.Text(name), value)));
+            default -> items(body).forEach(pair -> pairs.add(items(pair)));
+        }
+        if (pairs.stream().anyMatch(pair -> pair.size() != 2)) {
+            throw new IllegalArgumentException("a form's `body` must be a string, a map or a list of pairs");
+        }
+        return pairs.stream()
+                .flatMap(pair -> items(pair.getLast()).stream()
+                        .filter(value -> !(reveal(value) instanceof Value.Nothing))
+                        .map(value -> encode(pair.getFirst()) + "=" + encode(value)))
+                .collect(Collectors.joining("&"));
+    }
+
+    private static List<Value> items(Value value) {
+        return reveal(value) instanceof Value.ListValue(List<Value> items) ? items : List.of(value);
+    }
+
+    private static String encode(Value value) {
+        return URLEncoder.encode(string(value), StandardCharsets.UTF_8)
+                .replace("*", "%2A")
+                .replace("%7E", "~");
+    }
+
+    /** Python's {@code str} of a scalar. */
+    private static String string(Value value) {
+        return switch (reveal(value)) {
+            case Value.Bool(boolean truth, var _) -> truth ? "True" : "False";
+            case Value.Int(long number, var _) -> Long.toString(number);
+            case Value.Decimal decimal -> decimal.isLongWhole() ? decimal.written() : floatText(decimal.number());
+            case Value.Scalar scalar -> scalar.written();
+            default ->
+                throw new IllegalArgumentException("the fields of a form's `body` must be scalars or lists of scalars");
+        };
+    }
+
+    private static String floatText(double number) {
+        if (!Double.isFinite(number) || number == 0) {
+            return Double.toString(number);
+        }
+        BigDecimal decimal = BigDecimal.valueOf(number).stripTrailingZeros();
+        int exponent = decimal.precision() - decimal.scale() - 1;
+        if (exponent < -4 || exponent >= 16) {
+            return decimal.movePointLeft(exponent).stripTrailingZeros().toPlainString()
+                    + String.format(Locale.ROOT, "e%+03d", exponent);
+        }
+        return decimal.toPlainString() + (decimal.scale() > 0 ? "" : ".0");
+    }
+}
