@@ -57,7 +57,7 @@ class AnsibleWaitForTest {
 
     @Test
     void counts_connections_until_a_port_is_drained() throws Exception {
-        InetAddress loopback = InetAddress.getByName("127.0.0.1");
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         try (ServerSocket server = new ServerSocket(0, 5, loopback)) {
             String port = "port: " + server.getLocalPort();
             assertThat(await("{state: drained, " + port + "}")).doesNotContain("failed");
