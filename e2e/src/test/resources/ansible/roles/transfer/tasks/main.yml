@@ -1,5 +1,5 @@
 - name: Create the directories
-  file: {path: "{{ transfer_dir }}/{{ item }}", state: directory, mode: "0755"}
+  file: {path: "{{ transfer_dir }}/{{ item }}", state: directory}
   loop: [www, downloads, owned, stripped, url]
 
 - name: Install the server

@@ -59,7 +59,8 @@ public final class WaitForConnectionModule implements WaitingModule<WaitForConne
             ScriptResult reply = host.run(Script.of(":", Duration.ofSeconds(args.connectTimeout())));
             return reply.ok() ? Optional.empty() : Optional.of("a script exited with status " + reply.status());
         } catch (Failure failure) {
-            if (failure.kind() != Failure.Kind.UNREACHABLE && failure.kind() != Failure.Kind.FAILED) {
+            // A booting host may fail in any way, but waiting does not release the lock of another run.
+            if (failure.kind() == Failure.Kind.LOCKED) {
                 throw failure;
             }
             return Optional.of(String.valueOf(failure.getMessage()));
