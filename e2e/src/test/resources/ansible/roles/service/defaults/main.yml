@@ -1,0 +1,1 @@
+service_directory: /srv/differential/service
