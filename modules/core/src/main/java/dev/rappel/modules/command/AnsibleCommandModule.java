@@ -87,7 +87,7 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
         boolean unitMissing =
                 unit.isPresent() && !paths.isSkipped() && DisruptedUnitCheck.isMissingEverywhere(host, unit.get());
         AnsibleCommandState state = new AnsibleCommandState(
-                paths.created(), paths.removed(), script, unit.filter(_ -> unitMissing), Optional.empty());
+                paths.existing(), paths.absent(), script, unit.filter(_ -> unitMissing), Optional.empty());
         boolean runsNow = isReadOnly(args, disruptions) && !state.isSkipped() && !lacksScript(state, args);
         return runsNow ? state.withResult(CommandRunner.run(host, AnsibleCommandScript.run(call, script))) : state;
     }
@@ -126,10 +126,10 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
         return observed.withPaths(
                 creates.flatMap(path -> PlannedPathCheck.willExist(context.resolve(path), earlier))
                         .map(exists -> creates.filter(_ -> exists))
-                        .orElse(observed.created()),
+                        .orElse(observed.existing()),
                 removes.flatMap(path -> PlannedPathCheck.mayExist(context.resolve(path), earlier))
                         .map(exists -> removes.filter(_ -> !exists))
-                        .orElse(observed.removed()));
+                        .orElse(observed.absent()));
     }
 
     @Override

@@ -43,7 +43,8 @@ final class AnsibleCommandResult {
                         strips ? stripped(ran.out()) : ran.out(), strips ? stripped(ran.err()) : ran.err())
                 .put("changed", true)
                 .put("rc", ran.status());
-        if (call.args().style().usesPython()) {
+        // A resumed run has no times if the journal withheld the result as a secret.
+        if (call.args().style().usesPython() && ran.start().matches("[0-9T:.Z-]+")) {
             Instant start = Instant.parse(ran.start());
             Duration delta = Duration.ofMillis(Math.round(ran.seconds() * 1000));
             result.put("cmd", command(call))
@@ -73,11 +74,11 @@ final class AnsibleCommandResult {
     }
 
     private static ResultBuilder skipped(AnsibleCommandState state, ModuleCall<? extends AnsibleCommand> call) {
-        String argument = state.created().isPresent() ? "creates" : "removes";
-        String finding = state.created().isPresent() ? " exists" : " does not exist";
+        String argument = state.existing().isPresent() ? "creates" : "removes";
+        String finding = state.existing().isPresent() ? " exists" : " does not exist";
         String path = call.secret().contains(argument)
                 ? Value.Secret.MASK
-                : state.created().or(state::removed).orElseThrow();
+                : state.existing().or(state::absent).orElseThrow();
         if (!call.args().style().usesPython()) {
             return new ResultBuilder()
                     .put("changed", false)

@@ -5,15 +5,15 @@ import java.util.Optional;
 /**
  * The state of a command on a host.
  *
- * @param created the path in {@code creates}, if it exists
- * @param removed the path in {@code removes}, if it does not exist
+ * @param existing the path in {@code creates}, if it exists
+ * @param absent the path in {@code removes}, if it does not exist
  * @param script the local file of a {@code script} task, if it exists
  * @param missingUnit the unit in {@code disrupts}, if no host has it
  * @param ran the command's result, once it has run
  */
 public record AnsibleCommandState(
-        Optional<String> created,
-        Optional<String> removed,
+        Optional<String> existing,
+        Optional<String> absent,
         Optional<LocalScript> script,
         Optional<String> missingUnit,
         Optional<CommandState.Ran> ran) {
@@ -21,14 +21,14 @@ public record AnsibleCommandState(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     boolean isSkipped() {
-        return created.isPresent() || removed.isPresent();
+        return existing.isPresent() || absent.isPresent();
     }
 
-    AnsibleCommandState withPaths(Optional<String> nowCreated, Optional<String> nowRemoved) {
-        return new AnsibleCommandState(nowCreated, nowRemoved, script, missingUnit, ran);
+    AnsibleCommandState withPaths(Optional<String> nowExisting, Optional<String> nowAbsent) {
+        return new AnsibleCommandState(nowExisting, nowAbsent, script, missingUnit, ran);
     }
 
     AnsibleCommandState withResult(CommandState.Ran result) {
-        return new AnsibleCommandState(created, removed, script, missingUnit, Optional.of(result));
+        return new AnsibleCommandState(existing, absent, script, missingUnit, Optional.of(result));
     }
 }
