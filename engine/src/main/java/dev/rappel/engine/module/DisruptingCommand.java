@@ -35,6 +35,16 @@ public record DisruptingCommand(Action action, Optional<String> unit, boolean de
         return DisruptingCommandFinder.inArguments(commandLine, List.of(input));
     }
 
+    /** Finds the commands in the YAML source of a command or an argument list, whose templates are not rendered. */
+    public static List<DisruptingCommand> inSource(String source) {
+        String text = source.replaceAll("\\{\\{.*?}}", "\\$value");
+        // Removes the YAML syntax of a list, or the quotes of a scalar.
+        return inScript(
+                text.matches("(?s)(\\[[^ ]|- ).*")
+                        ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
+                        : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"));
+    }
+
     public boolean interrupts() {
         return action != Action.START;
     }

@@ -21,6 +21,12 @@ public record Disruption(Target target, Extent extent) implements Effect {
     /** The whole host. */
     public record WholeHost() implements Target {}
 
+    /**
+     * Marks an act whose interruption may begin after the act has finished. It is refused if it affects a cluster
+     * member, which would be taken for recovered before it went down.
+     */
+    public record Detached() implements Effect {}
+
     /** How long the target is down. */
     public enum Extent {
         /** The target is running again when the act finishes, as after a restart or a reboot. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -189,6 +190,11 @@ public interface Module<A extends Record, S> {
      */
     default boolean mayDisrupt(Set<String> argumentNames) {
         return false;
+    }
+
+    /** Like {@link #mayDisrupt(Set)}, for a module that needs the source text of each argument. */
+    default boolean mayDisrupt(Map<String, String> arguments) {
+        return mayDisrupt(arguments.keySet());
     }
 
     /**

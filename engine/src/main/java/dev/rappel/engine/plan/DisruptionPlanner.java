@@ -234,6 +234,7 @@ final class DisruptionPlanner {
                 HostAccess host = access.to(call.ready().on(), call.ready().privileges());
                 List<AffectedMember> members = finder.affectedBy(
                         MemberFinder.guardedTargets(act), host, play.tasks().get(call.task()), call.ready());
+                MemberFinder.requireAttached(act, members);
                 List<AffectedMember> leading = new ArrayList<>();
                 for (AffectedMember member : members) {
                     if (member.member().isLeader(host)) {
@@ -273,10 +274,7 @@ final class DisruptionPlanner {
 
         private boolean managesServices(int number) {
             Task task = play.tasks().get(number);
-            return finder.calls()
-                    .modules()
-                    .module(task.module())
-                    .mayDisrupt(task.arguments().keySet());
+            return finder.calls().modules().module(task.module()).mayDisrupt(task.argumentSources());
         }
 
         private void simulate(Place place, Call call, Finding finding, boolean serial)

@@ -61,6 +61,17 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 new Settings(List.of(), _ -> Optional.empty()));
     }
 
+    /** Refuses an act that interrupts these members at a time that the guards cannot control. */
+    public static void requireAttached(Act act, List<AffectedMember> members) throws Failure {
+        if (!members.isEmpty() && act.effects().contains(new Disruption.Detached())) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            "the command interrupts " + members.getFirst().service() + " in the background")
+                    .why("the next member could go down before this one is back")
+                    .help("let the command wait: remove `&`, `--no-block`, `at` or `systemd-run`");
+        }
+    }
+
     /** The disruptions of an act that service guards must allow. */
     public static List<Disruption> guardedDisruptions(Act act) {
         return act.effects(Disruption.class)

@@ -61,6 +61,7 @@ final class GuardCheck implements AutoCloseable {
         for (Act act : acts) {
             List<AffectedMember> members =
                     context.stop().interruptibly(() -> services.affectedBy(MemberFinder.guardedTargets(act), ready));
+            MemberFinder.requireAttached(act, members);
             membersByAct.put(act, members);
             all.addAll(members);
         }

@@ -49,8 +49,7 @@ final class PlannedInterruptions {
                     .filter(hostPlan -> hostPlan.iterations().stream().anyMatch(PlannedOutcome.Later.class::isInstance))
                     .map(TaskPlan.HostPlan::host)
                     .toList();
-            if (!later.isEmpty()
-                    && modules.module(task.module()).mayDisrupt(task.arguments().keySet())) {
+            if (!later.isEmpty() && modules.module(task.module()).mayDisrupt(task.argumentSources())) {
                 undecided.addAll(later);
             }
         }

@@ -53,29 +53,21 @@ public final class UnguardedCommandCheck {
         }
     }
 
-    private static Optional<String> plainTarget(TemplatedValue command) {
-        String text = command.span().text().replaceAll("\\{\\{.*?}}", "\\$value");
-        // Removes the YAML syntax of a list, or the quotes of a scalar.
-        return target(
-                text.matches("(?s)(\\[[^ ]|- ).*")
-                        ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
-                        : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"));
-    }
-
     /**
      * Returns the {@code disrupts} value to suggest for a command line that plainly stops or restarts something:
      * {@code host}, a unit name, or the placeholder {@code UNIT} if the unit name is not a literal.
      */
-    private static Optional<String> target(String commandLine) {
-        List<DisruptingCommand> found = DisruptingCommand.inScript(commandLine);
-        if (found.stream().anyMatch(command -> command.action() == DisruptingCommand.Action.SHUTDOWN)) {
+    private static Optional<String> plainTarget(TemplatedValue command) {
+        List<DisruptingCommand> found =
+                DisruptingCommand.inSource(command.span().text());
+        if (found.stream().anyMatch(each -> each.action() == DisruptingCommand.Action.SHUTDOWN)) {
             return Optional.of("host");
         }
         return found.stream()
-                .filter(command -> command.action() == DisruptingCommand.Action.STOP
-                        || command.action() == DisruptingCommand.Action.RESTART)
+                .filter(each -> each.action() == DisruptingCommand.Action.STOP
+                        || each.action() == DisruptingCommand.Action.RESTART)
                 .findFirst()
-                .map(command -> command.unit().orElse("UNIT"));
+                .map(each -> each.unit().orElse("UNIT"));
     }
 
     /**

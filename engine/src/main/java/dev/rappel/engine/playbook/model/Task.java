@@ -7,6 +7,7 @@ import dev.rappel.engine.text.SourceSpan;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -66,5 +67,13 @@ public record Task(
     public List<Expression> conditions() {
         return Stream.concat(includes.stream().flatMap(i -> i.when().stream()), when.stream())
                 .toList();
+    }
+
+    /** Returns the source text of each argument. */
+    public Map<String, String> argumentSources() {
+        Map<String, String> sources = new LinkedHashMap<>();
+        arguments.forEach(
+                (argument, value) -> sources.put(argument, value.span().text()));
+        return sources;
     }
 }

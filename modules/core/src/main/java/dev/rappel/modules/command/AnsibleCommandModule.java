@@ -2,6 +2,7 @@ package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -20,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Ansible's {@code command}, {@code shell}, {@code raw} and {@code script}. A command that fails is a result, which
@@ -165,9 +166,6 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
         return new Change.Some<>(List.of(plan(state, call)), state, AnsibleCommandResult.UNKNOWN);
     }
 
-    /** Carries what {@link #act} must know about the command's interruptions. */
-    private record Recognized(boolean mayReboot, boolean detached) implements Effect {}
-
     private Act plan(AnsibleCommandState state, ModuleCall<A> call) {
         A args = call.args();
         AnsibleCommand.Context context = args.context();
@@ -175,7 +173,6 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
         boolean secret = AnsibleCommandScript.isSecret(call);
         List<Effect> effects = new ArrayList<>(
                 disruptions.effects(state.script().map(LocalScript::text).orElse(args.text())));
-        effects.add(new Recognized(disruptions.mayReboot(), disruptions.isDetached()));
         Act.Kind kind = disruptions.targets().isEmpty() ? Act.Kind.CHANGE : Act.Kind.INTERRUPT;
         String subject = secret ? "a command" : subject(state, args);
         if (!context.creates().isEmpty() && !call.secret().contains("creates")) {
@@ -205,25 +202,23 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         Script script = ((Step.Run) act.steps().getFirst()).script();
-        Recognized recognized = act.effects(Recognized.class).findFirst().orElseThrow();
-        if (recognized.detached() && host.interruptsMembers()) {
-            throw Failure.of(Failure.Kind.REFUSED, "the command was not run")
-                    .why("it interrupts a cluster member in the background, so the next member could go down too")
-                    .help("let the command wait: remove `&`, `--no-block`, `at` or `systemd-run`");
-        }
-        Ran ran = recognized.mayReboot()
+        Ran ran = act.effects().contains(new CommandDisruptions.MayReboot())
                 ? CommandRunner.runAndAwaitReboot(host, script, 0)
                 : CommandRunner.run(host, script);
         return CommandResultFormat.write(ran);
     }
 
     /**
-     * A command that the plan cannot evaluate is not assumed to interrupt anything, or every such command would reorder
-     * the hosts. If it does interrupt a member, the guard still applies and transfers leadership first.
+     * Judges a command that the plan cannot evaluate by its source text. Assuming the worst would reorder the hosts
+     * for every such command; one that interrupts a member unexpectedly is guarded all the same.
      */
     @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return argumentNames.contains("disrupts");
+    public boolean mayDisrupt(Map<String, String> arguments) {
+        return arguments.containsKey("disrupts")
+                || Stream.of("cmd", "argv")
+                        .flatMap(name -> DisruptingCommand.inSource(arguments.getOrDefault(name, "")).stream())
+                        .findAny()
+                        .isPresent();
     }
 
     @Override

@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 
 /** Builds the result of a command with Ansible's fields. Roles compare its messages, so they are Ansible's too. */
 final class AnsibleCommandResult {
-    /** The fields that are known only after the command has run. */
-    static final Set<String> UNKNOWN =
-            Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "end", "delta", "msg", "failed");
+    /** The main fields that are known only after the command has run, as the plan lists them. */
+    static final Set<String> UNKNOWN = Set.of("rc", "stdout", "stderr");
 
     /** The line boundaries of Python's {@code str.splitlines}. */
     private static final Pattern LINE_BREAK = Pattern.compile("\\R|[\\x1c-\\x1e]");

@@ -25,6 +25,9 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
     /** Matches a command line without branches, so that a stop in it is certain. */
     private static final Pattern UNCONDITIONAL = Pattern.compile("[^;&|\\n]*\\s*");
 
+    /** Marks a command after which the task must wait for a possible reboot. */
+    record MayReboot() implements Effect {}
+
     static void checkDeclared(Optional<String> disrupts) {
         if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
             throw new IllegalArgumentException("`disrupts` takes the name of one unit, or `host`");
@@ -87,10 +90,16 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
                         new PlannedUnitState(UnitName.withType(command.unit().get()), true));
             }
         }
+        if (mayReboot()) {
+            effects.add(new MayReboot());
+        }
+        if (isDetached()) {
+            effects.add(new Disruption.Detached());
+        }
         return effects;
     }
 
-    boolean mayReboot() {
+    private boolean mayReboot() {
         return declared.equals(Optional.of(WHOLE_HOST))
                 || found.stream().anyMatch(command -> command.action() == DisruptingCommand.Action.SHUTDOWN);
     }
@@ -99,7 +108,7 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
      * Whether a unit or the host may go down after the command has returned. A detached {@code kill} does not count:
      * it is usually the timeout of a process that the script started.
      */
-    boolean isDetached() {
+    private boolean isDetached() {
         return found.stream()
                 .anyMatch(command -> command.detached()
                         && command.interrupts()

@@ -149,6 +149,24 @@ class AnsibleCommandsHereTest {
     }
 
     @Test
+    void a_restart_in_the_background_is_marked_as_detached() throws Exception {
+        assertThat(plan(AnsibleCommandModule.SHELL, "cmd: (sleep 1; service a restart) &")
+                        .effects())
+                .contains(new Disruption.Detached());
+        assertThat(plan(AnsibleCommandModule.SHELL, "cmd: service a stop; nohup a &")
+                        .effects())
+                .doesNotContain(new Disruption.Detached());
+    }
+
+    @Test
+    void a_command_that_is_known_later_is_judged_by_its_source() {
+        var module = new AnsibleCommandModule<>(AnsibleCommandModule.SHELL);
+        assertThat(module.mayDisrupt(Map.of("cmd", "\"systemctl restart {{ found.stdout }}\"")))
+                .isTrue();
+        assertThat(module.mayDisrupt(Map.of("cmd", "echo {{ found.stdout }}"))).isFalse();
+    }
+
+    @Test
     void a_secret_command_is_guarded_but_not_shown() throws Exception {
         Act act = plan(AnsibleCommandModule.SHELL, "cmd: login hunter2 && systemctl restart a", "cmd");
         assertThat(act.disrupts()).isTrue();
