@@ -1,5 +1,12 @@
 package dev.rappel.modules;
 
+import dev.rappel.modules.packages.AptRepositoryModule;
+import dev.rappel.modules.packages.Deb822RepositoryModule;
+import dev.rappel.modules.system.AlternativesModule;
+import dev.rappel.modules.packages.DpkgSelectionsModule;
+import dev.rappel.modules.account.AuthorizedKeyModule;
+import dev.rappel.modules.system.ModprobeModule;
+
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.modules.account.GroupModule;
@@ -78,6 +85,12 @@ public final class GenericModules implements ModuleSource {
                 new ModuleRegistration(RebootModule.SPEC, RebootModule::new),
                 new ModuleRegistration(SysctlModule.SPEC, SysctlModule::new),
                 new ModuleRegistration(PackageModule.SPEC, PackageModule::new),
+                new ModuleRegistration(AptRepositoryModule.SPEC, AptRepositoryModule::new),
+                new ModuleRegistration(Deb822RepositoryModule.SPEC, Deb822RepositoryModule::new),
+                new ModuleRegistration(DpkgSelectionsModule.SPEC, DpkgSelectionsModule::new),
+                new ModuleRegistration(AuthorizedKeyModule.SPEC, AuthorizedKeyModule::new),
+                new ModuleRegistration(AlternativesModule.SPEC, AlternativesModule::new),
+                new ModuleRegistration(ModprobeModule.SPEC, ModprobeModule::new),
                 new ModuleRegistration(LocaleGenModule.SPEC, LocaleGenModule::new),
                 new ModuleRegistration(UserModule.SPEC, UserModule::new),
                 new ModuleRegistration(GroupModule.SPEC, GroupModule::new),

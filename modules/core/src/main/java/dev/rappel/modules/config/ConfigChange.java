@@ -31,15 +31,38 @@ public final class ConfigChange {
     private final List<Step> afterUndo = new ArrayList<>();
     private final List<Step> tidy = new ArrayList<>();
     private final ResultBuilder outcome = new ResultBuilder();
+    private Optional<String> irreversible = Optional.empty();
     private Optional<Change.Blocked<Object>> blocker = Optional.empty();
 
     /** The result fields that describe a change, and cannot be derived from the state after it. */
     record Outcome(Value.MapValue fields) implements Effect {}
 
+    /** The steps that revert the task's earlier acts if this one fails. */
+    record RevertOnFailure(List<Step> steps) implements Effect {}
+
+    /** Adds an act whose failure reverts the acts before it, even if the task tolerates failure. */
+    public void addOrRevert(Act act) {
+        acts.add(act.withAddedEffects(List.of(new RevertOnFailure(List.copyOf(undo)))));
+    }
+
+    /** Makes the first act begin with this step, which {@code revert} undoes. */
+    public void beginWith(Step step, Step revert) {
+        Act act = acts.removeFirst();
+        acts.addFirst(new Act(act.kind(), act.subject(), act.place(), act.description(), act.difference(), act.disrupts(),
+                Stream.concat(Stream.of(step), act.steps().stream()).toList(), act.effects()));
+        undo.add(revert);
+    }
+
     /** Adds an act with the steps that revert it. */
     public void add(Act act, Step... revert) {
         acts.add(act);
         undo.addAll(0, List.of(revert));
+    }
+
+    /** Adds an act that makes the task's rollback impossible. */
+    public void addIrreversible(Act act, String why) {
+        acts.add(act);
+        irreversible = Optional.of(why);
     }
 
     /** Adds a step that a rollback runs after it has reverted all acts. */
@@ -148,6 +171,9 @@ public final class ConfigChange {
     }
 
     Undo toUndo() {
+        if (irreversible.isPresent()) {
+ return new Undo.Impossible(irreversible.get());
+}
         return new Undo.Steps(Stream.concat(undo.stream(), afterUndo.stream()).toList(), List.of(), tidy);
     }
 }

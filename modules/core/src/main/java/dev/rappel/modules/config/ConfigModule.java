@@ -38,7 +38,16 @@ public abstract class ConfigModule<A extends Record, S> implements Module<A, S> 
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
-        StepRunner.run(host, act.subject() + " was not changed", act.steps());
+        try {
+            StepRunner.run(host, "cannot change " + act.subject(), act.steps());
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.FAILED) {
+                for (ConfigChange.RevertOnFailure revert : act.effects(ConfigChange.RevertOnFailure.class).toList()) {
+                    StepRunner.run(host, "cannot revert the task after a failure to change " + act.subject(), revert.steps());
+                }
+            }
+            throw failure;
+        }
         return act.effects(ConfigChange.Outcome.class)
                 .map(ConfigChange.Outcome::fields)
                 .findFirst()

@@ -41,6 +41,7 @@ public record SysctlArguments(
         boolean ignoreerrors) {
 
     public SysctlArguments {
+        name = name.strip();
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_./:@-]*") || name.contains("..")) {
             throw new IllegalArgumentException(
                     "`name` must be a kernel parameter such as vm.swappiness, not `" + name + "`");

@@ -14,17 +14,13 @@ import java.util.stream.Stream;
 record AptScripts(ModuleCall<AptArguments> call) {
     private static final String SCRIPT = PackageTransaction.FUNCTIONS + ScriptFactory.text(AptScripts.class, "apt.sh");
 
-    /** Returns the script that refreshes the package lists and prints their time before and after. */
-    static Script refresh(int attempts, int maxDelay, SequencedMap<String, Value> environment, Duration deadline) {
-        return new Script(
-                SCRIPT,
-                List.of(ScriptFactory.values(Stream.of("refresh", "" + attempts, "" + maxDelay))),
-                environment,
-                deadline);
+    /** Returns an operation that needs none of the {@code apt} module's arguments. */
+    static Script operation(SequencedMap<String, Value> environment, Duration deadline, Value... parameters) {
+        return new Script(SCRIPT, List.of(parameters), environment, deadline);
     }
 
     Script refresh() {
-        return refresh(options().updateCacheRetries(), options().updateCacheRetryMaxDelay(), environment(), deadline());
+        return script(List.of(), "refresh", "" + options().updateCacheRetries(), "" + options().updateCacheRetryMaxDelay());
     }
 
     /** Returns the simulation; with {@code refresh}, it uses a refreshed copy of the package lists. */

@@ -1,4 +1,4 @@
-/** Modules for settings of the operating system: locales and alternatives. */
+/** Modules for settings of the operating system: locales, alternatives and kernel modules. */
 @NullMarked
 package dev.rappel.modules.system;
 

@@ -6,6 +6,8 @@ set -f
 # needrestart(1) would restart services without the guard.
 export DEBIAN_FRONTEND=noninteractive DEBIAN_PRIORITY=critical APT_LISTCHANGES_FRONTEND=none NEEDRESTART_SUSPEND=1
 policy=/usr/sbin/policy-rc.d
+# Exists from a change of the sources until the next refresh, so that an interrupted task still refreshes.
+pending=/var/lib/apt/lists/partial/rappel-refresh-pending
 apt_copy=
 
 # $1 attempts, $2 longest delay in seconds.
@@ -55,15 +57,17 @@ use_utf8() {
   export LANG="$name" LC_ALL="$name" LC_MESSAGES="$name" LC_CTYPE="$name" LANGUAGE="$name"
 }
 
+# Downloads the URL $1 with apt's transports and proxies, and sets file.
+download() {
+  apt_scratch
+  file=$scratch/download
+  /usr/lib/apt/apt-helper -qq download-file "$1" "$file" > /dev/null || exit
+}
+
 # Reads the package file or URL $1. Sets file, package, version, installed and needs; $2 adds a field to the last.
 read_deb() {
   file=$1
-  case $1 in *://*)
-    apt_scratch
-    file=$scratch/package.deb
-    /usr/lib/apt/apt-helper -qq download-file "$1" "$file" > /dev/null || exit
-    ;;
-  esac
+  case $1 in *://*) download "$1" ;; esac
   package=$(dpkg-deb -f "$file" Package) && version=$(dpkg-deb -f "$file" Version) || exit
   installed=$(dpkg-query -W -f '${db:Status-Status} ${Version}\n' "$package:$(dpkg-deb -f "$file" Architecture)" 2>/dev/null |
     sed -n 's/^installed //p')
@@ -82,6 +86,7 @@ refresh) # attempts, longest delay
   echo "before=$(refresh_time)"
   refresh "$1" "$2"
   echo "after=$(refresh_time)"
+  rm -f $pending
   ;;
 simulate) # attempts to refresh a copy of the lists or 0, longest delay, arguments of apt-get
   [ "$1" = 0 ] || { apt_copy_lists; refresh "$1" "$2"; }
@@ -121,4 +126,17 @@ apply-deb) # status of policy-rc.d or nothing, file, extra field, options of dpk
   dpkg $options -i "$file"
   ;;
 restore-policy) restore_policy ;;
+request-refresh) mkdir -p ${pending%/*} && : > $pending ;;
+cancel-refresh) rm -f $pending ;;
+sources) # text; prints the one-line source files that contain it
+  [ -d /etc/apt ] || { echo 'this host has no apt' >&2; exit 127; }
+  [ ! -e $pending ] || echo pending
+  set +f
+  grep -lsF -e "$1" /etc/apt/sources.list /etc/apt/sources.list.d/*.list
+  exit 0
+  ;;
+download) # URL; prints the content in base64
+  download "$1"
+  base64 -w 0 < "$file"
+  ;;
 esac
