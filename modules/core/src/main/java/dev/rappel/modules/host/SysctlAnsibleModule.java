@@ -1,5 +1,7 @@
 package dev.rappel.modules.host;
 
+import dev.rappel.engine.module.ScriptResult;
+
 import java.util.ArrayList;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Step;
@@ -31,8 +33,9 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
      * The observed state.
      *
      * @param live the running kernel's values of the task's and the file's parameters
+     * @param readOnly whether the task's parameter cannot be set
      */
-    public record Settings(ConfigFile file, Map<String, String> live) {}
+    public record Settings(ConfigFile file, Map<String, String> live, boolean readOnly) {}
 
     /** Records that a planned act sets these values in the running kernel. */
     private record Applied(Map<String, String> values) implements Effect {}
@@ -49,17 +52,17 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
     protected Settings read(HostAccess host, ModuleCall<SysctlArguments> call) throws Failure, InterruptedException {
         ConfigFile file = ConfigFile.observe(host, call.args().sysctlFile().orElse("/etc/sysctl.conf"));
         Stream<String> parameters = Stream.concat(Stream.of("read", call.args().name()), new SysctlFile(file.text()).settings().keySet().stream());
-        Map<String, String> live = new HashMap<>(ScriptFactory.parseOutput(
-                host.run(ScriptFactory.reading(SCRIPT, parameters.toArray(String[]::new))), "cannot read the host's kernel parameters"));
+        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, parameters.toArray(String[]::new)));
+        Map<String, String> live = new HashMap<>(ScriptFactory.parseOutput(reply, "cannot read the host's kernel parameters"));
         live.replaceAll((_, value) -> SysctlArguments.plain(value));
-        return new Settings(file, live);
+        return new Settings(file, live, reply.lines().contains("read-only"));
     }
 
     @Override
     public Settings predict(Settings observed, ModuleCall<SysctlArguments> call, List<Act> earlier) {
         Map<String, String> live = new HashMap<>(observed.live());
         earlier.stream().flatMap(act -> act.effects(Applied.class)).forEachOrdered(applied -> live.putAll(applied.values()));
-        return new Settings(observed.file().after(earlier), live);
+        return new Settings(observed.file().after(earlier), live, observed.readOnly());
     }
 
     @Override
@@ -78,6 +81,10 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
         if (differs && !state.live().containsKey(name) && !args.ignoreerrors() && (args.reload() || args.sysctlSet())) {
             change.block("the kernel has no parameter " + name,
                     "load the kernel module that provides it in an earlier task, correct `name`, or set `ignoreerrors: true`", Change.Lifted.BY_PROGRAMS);
+        }
+        if (differs && state.live().containsKey(name) && state.readOnly() && (args.reload() || args.sysctlSet())) {
+            change.block("cannot set " + name + ": the parameter is read-only, which is typical in containers",
+                    "set it on the container's host, or use `reload: false` to only write the file", Change.Lifted.BY_PROGRAMS);
         }
         if (rewrites) {
             file = file.with(name, value);

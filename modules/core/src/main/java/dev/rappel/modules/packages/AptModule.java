@@ -57,7 +57,7 @@ public final class AptModule implements Module<AptArguments, AptState> {
         AptRequest request = AptRequest.of(args, database);
         // apt-get has confirmed its own success, and a second simulation would take as long as the first.
         if (isDone(call, STDOUT) || (!request.needsApt() && args.options().deb().isEmpty())) {
-            return new AptState(database, request, AptState.NO_CHANGES, false, false);
+            return AptState.settled(database, request);
         }
         boolean refresh = !isDone(call, CACHE_UPDATED)
                 && (AptState.needsRefresh(args, database) || AptState.lacksLists(args, database, request))
@@ -88,10 +88,9 @@ public final class AptModule implements Module<AptArguments, AptState> {
     @Override
     public Change<AptState> diff(AptState state, ModuleCall<AptArguments> call) {
         AptArguments args = call.args();
-        if (state.outdated()) {
-            return new Change.Blocked<>(
-                    "earlier tasks change what apt would do", "run those tasks first", Change.Lifted.BY_ACTS);
-        }
+        if (state.blocker().isPresent()) {
+ return state.blocker().get();
+}
         if (args.upgradesAll()
                 && state.database().hasAptitude()
                 && !args.options().forceAptGet()

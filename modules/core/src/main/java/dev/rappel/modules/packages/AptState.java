@@ -1,5 +1,7 @@
 package dev.rappel.modules.packages;
 
+import dev.rappel.engine.module.Change;
+
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
@@ -16,15 +18,30 @@ import java.util.stream.Collectors;
  * @param request what is left to ask of apt-get
  * @param plan the simulation of that request
  * @param obsoleteFiles whether {@code autoclean} would delete anything
- * @param outdated whether earlier tasks invalidate the simulation
+ * @param blocker why there is no valid simulation
  */
 public record AptState(
-        DpkgDatabase database, AptRequest request, PackagePlan plan, boolean obsoleteFiles, boolean outdated) {
-    static final PackagePlan NO_CHANGES = new PackagePlan(true, List.of(), Set.of(), Set.of());
+        DpkgDatabase database, AptRequest request, PackagePlan plan, boolean obsoleteFiles, Optional<Change.Blocked<AptState>> blocker) {
+    private static final PackagePlan NO_CHANGES = new PackagePlan(true, List.of(), Set.of(), Set.of());
+
+    private static final Change.Blocked<AptState> OUTDATED =
+            new Change.Blocked<>("earlier tasks change what apt would do", "run those tasks first", Change.Lifted.BY_ACTS);
+
+    /** Returns the state in which apt-get has nothing to do. */
+    static AptState settled(DpkgDatabase database, AptRequest request) {
+        return new AptState(database, request, NO_CHANGES, false, Optional.empty());
+    }
 
     /** Parses a simulation. */
-    static AptState simulated(DpkgDatabase database, AptRequest request, ScriptResult reply) throws Failure {
-        PackagePlan plan = PackagePlan.read(reply);
+    static AptState simulated(DpkgDatabase database, AptRequest request, ScriptResult reply) {
+        PackagePlan plan;
+        try {
+            plan = PackagePlan.read(reply);
+        } catch (Failure failure) {
+            // An earlier task may add the repository or the package file.
+            String why = String.join("\n", failure.why(), String.join("\n", failure.evidence())).strip();
+            return new AptState(database, request, NO_CHANGES, false, Optional.of(new Change.Blocked<>(why, failure.help(), Change.Lifted.BY_ACTS)));
+        }
         List<PackagePlan.Changed> changes = new ArrayList<>(plan.changes());
         // A package that an interrupted installation left unconfigured has no `Inst` line.
         for (String name : request.named()) {
@@ -36,7 +53,7 @@ public record AptState(
                     .ifPresent(version -> changes.add(new PackagePlan.Changed(name, version, version)));
         }
         boolean obsoleteFiles = reply.out().lines().anyMatch(line -> line.startsWith("Del "));
-        return new AptState(database, request, plan.with(changes), obsoleteFiles, false);
+        return new AptState(database, request, plan.with(changes), obsoleteFiles, Optional.empty());
     }
 
     /** Predicts the state after the acts of earlier tasks. */
@@ -53,7 +70,7 @@ public record AptState(
         DpkgDatabase predicted = (refreshed ? database.afterRefresh() : database).after(made, marked);
         AptRequest left = AptRequest.of(args, predicted);
         if (!left.needsApt() && args.options().deb().isEmpty()) {
-            return new AptState(predicted, left, NO_CHANGES, false, false);
+            return settled(predicted, left);
         }
         List<PackagePlan.Changed> changes = plan.changes().stream()
                 .filter(change -> made.stream()
@@ -73,7 +90,7 @@ public record AptState(
                 left,
                 plan.with(changes).with(plan.units().after(earlier)),
                 obsoleteFiles,
-                conflicts || mayOfferMore);
+                conflicts || mayOfferMore ? Optional.of(OUTDATED) : blocker);
     }
 
     /** Whether the task asks for a refresh, and the lists are too old for it. */

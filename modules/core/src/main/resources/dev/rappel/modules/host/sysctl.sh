@@ -4,10 +4,12 @@ operation=$1
 shift
 command -v sysctl > /dev/null || { echo 'this host has no sysctl' >&2; exit 127; }
 case $operation in
-read) # names
+read) # names; also reports whether the first one can be set
   for name in "$@"; do
     value=$(sysctl -n -- "$name" 2>/dev/null) && printf '%s=%s\n' "$name" "$(printf %s "$value" | tr '\n' ' ')"
   done
+  case ${1%%/*} in *.*) path=$(printf %s "$1" | tr ./ /.) ;; *) path=$1 ;; esac
+  [ -w "/proc/sys/$path" ] || echo read-only
   exit 0
   ;;
 apply) # arguments of sysctl, which can exit with status 0 after it has failed to set a value
