@@ -1,24 +1,23 @@
 package dev.rappel.modules;
 
-import dev.rappel.modules.packages.AptRepositoryModule;
-import dev.rappel.modules.packages.Deb822RepositoryModule;
-import dev.rappel.modules.system.AlternativesModule;
-import dev.rappel.modules.packages.DpkgSelectionsModule;
-import dev.rappel.modules.host.SysctlAnsibleModule;
-import dev.rappel.modules.account.AuthorizedKeyModule;
-import dev.rappel.modules.system.ModprobeModule;
-
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.AnsibleModuleSource;
 import dev.rappel.modules.account.AnsibleGroupModule;
 import dev.rappel.modules.account.AnsibleUserModule;
+import dev.rappel.modules.account.AuthorizedKeyModule;
+import dev.rappel.modules.host.SysctlAnsibleModule;
 import dev.rappel.modules.packages.AnsiblePackageModule;
 import dev.rappel.modules.packages.AptModule;
+import dev.rappel.modules.packages.AptRepositoryModule;
+import dev.rappel.modules.packages.Deb822RepositoryModule;
 import dev.rappel.modules.packages.DnfModule;
+import dev.rappel.modules.packages.DpkgSelectionsModule;
 import dev.rappel.modules.query.GetentModule;
 import dev.rappel.modules.query.PackageFactsModule;
 import dev.rappel.modules.query.ServiceFactsModule;
+import dev.rappel.modules.system.AlternativesModule;
 import dev.rappel.modules.system.LocaleGenModule;
+import dev.rappel.modules.system.ModprobeModule;
 import java.util.List;
 import java.util.Map;
 
@@ -55,12 +54,15 @@ public final class AnsibleSystemModules implements AnsibleModuleSource {
                 AnsibleModule.of(AnsibleUserModule.SPEC, AnsibleUserModule::new)
                         .withAliases(Map.of("user", "name", "createhome", "create_home")),
                 AnsibleModule.of(AnsibleGroupModule.SPEC, AnsibleGroupModule::new),
-                AnsibleModule.of(AptRepositoryModule.SPEC, AptRepositoryModule::new).withAliases(Map.of("update-cache", "update_cache")),
+                AnsibleModule.of(AptRepositoryModule.SPEC, AptRepositoryModule::new)
+                        .withAliases(Map.of("update-cache", "update_cache")),
                 AnsibleModule.of(Deb822RepositoryModule.SPEC, Deb822RepositoryModule::new),
                 AnsibleModule.of(DpkgSelectionsModule.SPEC, DpkgSelectionsModule::new),
-                AnsibleModule.of(SysctlAnsibleModule.SPEC, SysctlAnsibleModule::new, "ansible.builtin.sysctl").withAliases(Map.of("key", "name", "val", "value")),
+                AnsibleModule.of(SysctlAnsibleModule.SPEC, SysctlAnsibleModule::new, "ansible.builtin.sysctl")
+                        .withAliases(Map.of("key", "name", "val", "value")),
                 AnsibleModule.of(AuthorizedKeyModule.SPEC, AuthorizedKeyModule::new, "ansible.posix.authorized_key"),
-                AnsibleModule.of(AlternativesModule.SPEC, AlternativesModule::new, "community.general.alternatives").withAliases(Map.of("slaves", "subcommands")),
+                AnsibleModule.of(AlternativesModule.SPEC, AlternativesModule::new, "community.general.alternatives")
+                        .withAliases(Map.of("slaves", "subcommands")),
                 AnsibleModule.of(ModprobeModule.SPEC, ModprobeModule::new, "community.general.modprobe"),
                 AnsibleModule.of(LocaleGenModule.SPEC, LocaleGenModule::new, "community.general.locale_gen"),
                 AnsibleModule.of(GetentModule.SPEC, GetentModule::new),

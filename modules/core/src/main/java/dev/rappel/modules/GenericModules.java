@@ -1,14 +1,8 @@
 package dev.rappel.modules;
 
-import dev.rappel.modules.packages.AptRepositoryModule;
-import dev.rappel.modules.packages.Deb822RepositoryModule;
-import dev.rappel.modules.system.AlternativesModule;
-import dev.rappel.modules.packages.DpkgSelectionsModule;
-import dev.rappel.modules.account.AuthorizedKeyModule;
-import dev.rappel.modules.system.ModprobeModule;
-
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
+import dev.rappel.modules.account.AuthorizedKeyModule;
 import dev.rappel.modules.account.GroupModule;
 import dev.rappel.modules.account.UserModule;
 import dev.rappel.modules.command.CommandModule;
@@ -38,6 +32,9 @@ import dev.rappel.modules.host.FactsModule;
 import dev.rappel.modules.host.FactsModuleSpec;
 import dev.rappel.modules.host.RebootModule;
 import dev.rappel.modules.host.SysctlModule;
+import dev.rappel.modules.packages.AptRepositoryModule;
+import dev.rappel.modules.packages.Deb822RepositoryModule;
+import dev.rappel.modules.packages.DpkgSelectionsModule;
 import dev.rappel.modules.packages.PackageModule;
 import dev.rappel.modules.probe.ProbeSpecs;
 import dev.rappel.modules.probe.UriModule;
@@ -46,7 +43,9 @@ import dev.rappel.modules.query.GetentModule;
 import dev.rappel.modules.query.PackageFactsModule;
 import dev.rappel.modules.query.PingModule;
 import dev.rappel.modules.query.ServiceFactsModule;
+import dev.rappel.modules.system.AlternativesModule;
 import dev.rappel.modules.system.LocaleGenModule;
+import dev.rappel.modules.system.ModprobeModule;
 import dev.rappel.modules.systemd.SystemdModule;
 import dev.rappel.modules.systemd.SystemdSpec;
 import java.util.List;

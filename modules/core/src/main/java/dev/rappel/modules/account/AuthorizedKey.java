@@ -1,10 +1,10 @@
 package dev.rappel.modules.account;
 
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.Objects;
-import java.util.Set;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A line of an {@code authorized_keys} file. */
@@ -19,14 +19,20 @@ record AuthorizedKey(String options, String type, String blob, String comment) {
         if (line.strip().startsWith("#") || !parts.matches()) {
             return Optional.empty();
         }
-        return Optional.of(new AuthorizedKey(Objects.requireNonNullElse(parts.group(1), ""), parts.group(2), parts.group(3),
+        return Optional.of(new AuthorizedKey(
+                Objects.requireNonNullElse(parts.group(1), ""),
+                parts.group(2),
+                parts.group(3),
                 Objects.requireNonNullElse(parts.group(4), "").replaceAll("\\s+", " ")));
     }
 
     /** Whether the lines differ at most in spacing and in the order of their options. */
     boolean isSame(AuthorizedKey other) {
-        return blob.equals(other.blob) && type.equals(other.type)
-                && comment.strip().replaceAll("\\s+", " ").equals(other.comment.strip().replaceAll("\\s+", " "))
+        return blob.equals(other.blob)
+                && type.equals(other.type)
+                && comment.strip()
+                        .replaceAll("\\s+", " ")
+                        .equals(other.comment.strip().replaceAll("\\s+", " "))
                 && optionSet().equals(other.optionSet());
     }
 

@@ -48,8 +48,15 @@ public final class ConfigChange {
     /** Makes the first act begin with this step, which {@code revert} undoes. */
     public void beginWith(Step step, Step revert) {
         Act act = acts.removeFirst();
-        acts.addFirst(new Act(act.kind(), act.subject(), act.place(), act.description(), act.difference(), act.disrupts(),
-                Stream.concat(Stream.of(step), act.steps().stream()).toList(), act.effects()));
+        acts.addFirst(new Act(
+                act.kind(),
+                act.subject(),
+                act.place(),
+                act.description(),
+                act.difference(),
+                act.disrupts(),
+                Stream.concat(Stream.of(step), act.steps().stream()).toList(),
+                act.effects()));
         undo.add(revert);
     }
 
@@ -172,8 +179,8 @@ public final class ConfigChange {
 
     Undo toUndo() {
         if (irreversible.isPresent()) {
- return new Undo.Impossible(irreversible.get());
-}
+            return new Undo.Impossible(irreversible.get());
+        }
         return new Undo.Steps(Stream.concat(undo.stream(), afterUndo.stream()).toList(), List.of(), tidy);
     }
 }

@@ -42,8 +42,10 @@ public abstract class ConfigModule<A extends Record, S> implements Module<A, S> 
             StepRunner.run(host, "cannot change " + act.subject(), act.steps());
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.FAILED) {
-                for (ConfigChange.RevertOnFailure revert : act.effects(ConfigChange.RevertOnFailure.class).toList()) {
-                    StepRunner.run(host, "cannot revert the task after a failure to change " + act.subject(), revert.steps());
+                for (ConfigChange.RevertOnFailure revert :
+                        act.effects(ConfigChange.RevertOnFailure.class).toList()) {
+                    StepRunner.run(
+                            host, "cannot revert the task after a failure to change " + act.subject(), revert.steps());
                 }
             }
             throw failure;

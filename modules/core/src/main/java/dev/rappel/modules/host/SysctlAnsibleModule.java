@@ -1,26 +1,25 @@
 package dev.rappel.modules.host;
 
-import dev.rappel.engine.module.ScriptResult;
-
-import java.util.ArrayList;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.Step;
-import java.util.HashMap;
-import dev.rappel.engine.text.Failure;
-import java.util.stream.Stream;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.modules.config.ConfigFile;
-import java.util.Map;
-import dev.rappel.modules.config.ConfigModule;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
-import java.util.Optional;
-import dev.rappel.engine.module.HostAccess;
-import java.util.List;
-import java.util.TreeMap;
-import dev.rappel.engine.module.Act;
 import dev.rappel.modules.config.ConfigChange;
+import dev.rappel.modules.config.ConfigFile;
+import dev.rappel.modules.config.ConfigModule;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Ansible's {@code sysctl}. Unlike the native module, it rewrites the file in its own format and reloads all
@@ -40,8 +39,8 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
     /** Records that a planned act sets these values in the running kernel. */
     private record Applied(Map<String, String> values) implements Effect {}
 
-    public static final ModuleSpec<SysctlArguments> SPEC =
-            ModuleSpec.of("ansible.posix.sysctl", SysctlArguments.class, SysctlModule.SPEC.doc(), SysctlModule.SPEC.example());
+    public static final ModuleSpec<SysctlArguments> SPEC = ModuleSpec.of(
+            "ansible.posix.sysctl", SysctlArguments.class, SysctlModule.SPEC.doc(), SysctlModule.SPEC.example());
 
     @Override
     public ModuleSpec<SysctlArguments> spec() {
@@ -51,9 +50,11 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
     @Override
     protected Settings read(HostAccess host, ModuleCall<SysctlArguments> call) throws Failure, InterruptedException {
         ConfigFile file = ConfigFile.observe(host, call.args().sysctlFile().orElse("/etc/sysctl.conf"));
-        Stream<String> parameters = Stream.concat(Stream.of("read", call.args().name()), new SysctlFile(file.text()).settings().keySet().stream());
+        Stream<String> parameters = Stream.concat(
+                Stream.of("read", call.args().name()), new SysctlFile(file.text()).settings().keySet().stream());
         ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, parameters.toArray(String[]::new)));
-        Map<String, String> live = new HashMap<>(ScriptFactory.parseOutput(reply, "cannot read the host's kernel parameters"));
+        Map<String, String> live =
+                new HashMap<>(ScriptFactory.parseOutput(reply, "cannot read the host's kernel parameters"));
         live.replaceAll((_, value) -> SysctlArguments.plain(value));
         return new Settings(file, live, reply.lines().contains("read-only"));
     }
@@ -61,7 +62,9 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
     @Override
     public Settings predict(Settings observed, ModuleCall<SysctlArguments> call, List<Act> earlier) {
         Map<String, String> live = new HashMap<>(observed.live());
-        earlier.stream().flatMap(act -> act.effects(Applied.class)).forEachOrdered(applied -> live.putAll(applied.values()));
+        earlier.stream()
+                .flatMap(act -> act.effects(Applied.class))
+                .forEachOrdered(applied -> live.putAll(applied.values()));
         return new Settings(observed.file().after(earlier), live, observed.readOnly());
     }
 
@@ -72,33 +75,52 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
         }
         SysctlArguments args = call.args();
         String name = args.name();
-        Optional<String> value = args.value().map(String::strip).filter(_ -> args.state() == SysctlArguments.State.PRESENT);
+        Optional<String> value =
+                args.value().map(String::strip).filter(_ -> args.state() == SysctlArguments.State.PRESENT);
         SysctlFile file = new SysctlFile(state.file().text());
         boolean rewrites = !value.equals(Optional.ofNullable(file.settings().get(name)));
         // The kernel may report a value in another form, or lack the parameter, so it is applied only once per run.
-        boolean differs = value.isPresent() && !value.map(SysctlArguments::plain).equals(Optional.ofNullable(state.live().get(name)))
+        boolean differs = value.isPresent()
+                && !value.map(SysctlArguments::plain)
+                        .equals(Optional.ofNullable(state.live().get(name)))
                 && call.done().isEmpty();
         if (differs && !state.live().containsKey(name) && !args.ignoreerrors() && (args.reload() || args.sysctlSet())) {
-            change.block("the kernel has no parameter " + name,
-                    "load the kernel module that provides it in an earlier task, correct `name`, or set `ignoreerrors: true`", Change.Lifted.BY_PROGRAMS);
+            change.block(
+                    "the kernel has no parameter " + name,
+                    "load the kernel module that provides it in an earlier task, correct `name`, or set `ignoreerrors: true`",
+                    Change.Lifted.BY_PROGRAMS);
         }
         if (differs && state.live().containsKey(name) && state.readOnly() && (args.reload() || args.sysctlSet())) {
-            change.block("cannot set " + name + ": the parameter is read-only, which is typical in containers",
-                    "set it on the container's host, or use `reload: false` to only write the file", Change.Lifted.BY_PROGRAMS);
+            change.block(
+                    "cannot set " + name + ": the parameter is read-only, which is typical in containers",
+                    "set it on the container's host, or use `reload: false` to only write the file",
+                    Change.Lifted.BY_PROGRAMS);
         }
         if (rewrites) {
             file = file.with(name, value);
             change.write(state.file(), call.text("value", file.text()));
         }
         if (args.reload() && (rewrites || differs)) {
-            apply(change, state, args, file.settings(), "-p", state.file().path().text());
+            apply(
+                    change,
+                    state,
+                    args,
+                    file.settings(),
+                    "-p",
+                    state.file().path().text());
         } else if (args.sysctlSet() && differs) {
             apply(change, state, args, Map.of(name, value.orElseThrow()), "-w", name + "=" + value.orElseThrow());
         }
         change.requireRoot(state.file().isObservedByRoot(), "change kernel parameters");
     }
 
-    private static void apply(ConfigChange change, Settings state, SysctlArguments args, Map<String, String> settings, String option, String operand) {
+    private static void apply(
+            ConfigChange change,
+            Settings state,
+            SysctlArguments args,
+            Map<String, String> settings,
+            String option,
+            String operand) {
         Map<String, String> applied = new TreeMap<>();
         List<String> lines = new ArrayList<>();
         List<Step> restore = new ArrayList<>();
@@ -111,8 +133,15 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
                 restore.add(ScriptFactory.step(SCRIPT, "restore", name, old));
             }
         });
-        Step step = args.ignoreerrors() ? ScriptFactory.step(SCRIPT, "apply", "-e", option, operand) : ScriptFactory.step(SCRIPT, "apply", option, operand);
-        change.add(Act.quiet(Act.Kind.CHANGE, "kernel parameters", lines.isEmpty() ? "reload" : String.join("\n", lines), step)
+        Step step = args.ignoreerrors()
+                ? ScriptFactory.step(SCRIPT, "apply", "-e", option, operand)
+                : ScriptFactory.step(SCRIPT, "apply", option, operand);
+        change.add(
+                Act.quiet(
+                                Act.Kind.CHANGE,
+                                "kernel parameters",
+                                lines.isEmpty() ? "reload" : String.join("\n", lines),
+                                step)
                         .withEffects(List.of(new Applied(applied))),
                 restore.toArray(Step[]::new));
     }

@@ -1,12 +1,12 @@
 package dev.rappel.modules.host;
 
-import java.util.SequencedMap;
 import java.util.HashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
-import java.util.LinkedHashMap;
 
 /** The text of a sysctl.conf(5) file, read and rewritten as by Ansible. */
 record SysctlFile(String text) {
@@ -14,7 +14,9 @@ record SysctlFile(String text) {
         int equals = line.indexOf('=');
         return equals < 0 || line.matches("\\s*[#;].*")
                 ? Optional.empty()
-                : Optional.of(Map.entry(line.substring(0, equals).strip(), line.substring(equals + 1).strip()));
+                : Optional.of(Map.entry(
+                        line.substring(0, equals).strip(),
+                        line.substring(equals + 1).strip()));
     }
 
     /** Returns the parameters; the last line for a name wins. */
@@ -34,7 +36,8 @@ record SysctlFile(String text) {
                 edited.append(line.strip()).append('\n');
             } else if (seen.add(setting.get().getKey())) {
                 String key = setting.get().getKey();
-                (key.equals(name) ? value : Optional.of(setting.get().getValue())).ifPresent(one -> edited.append(key + "=" + one + "\n"));
+                (key.equals(name) ? value : Optional.of(setting.get().getValue()))
+                        .ifPresent(one -> edited.append(key + "=" + one + "\n"));
             }
         }
         return new SysctlFile(edited.toString());

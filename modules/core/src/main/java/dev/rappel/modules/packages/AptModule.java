@@ -89,8 +89,8 @@ public final class AptModule implements Module<AptArguments, AptState> {
     public Change<AptState> diff(AptState state, ModuleCall<AptArguments> call) {
         AptArguments args = call.args();
         if (state.blocker().isPresent()) {
- return state.blocker().get();
-}
+            return state.blocker().get();
+        }
         if (args.upgradesAll()
                 && state.database().hasAptitude()
                 && !args.options().forceAptGet()
@@ -197,7 +197,8 @@ public final class AptModule implements Module<AptArguments, AptState> {
                     && call.args().options().deb().isEmpty()) {
                 return new Undo.Impossible("the packages' configuration is deleted");
             }
-            Undo undo = PackageTransaction.undo(before.plan(), scripts.environment(), scripts.deadline());
+            // A purge could delete configuration and data that were there before the package.
+            Undo undo = PackageTransaction.undo(before.plan().keepingConfiguration(), scripts.environment(), scripts.deadline());
             if (!(undo instanceof Undo.Steps packages)) {
                 return undo;
             }

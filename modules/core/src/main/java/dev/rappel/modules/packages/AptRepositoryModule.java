@@ -1,23 +1,23 @@
 package dev.rappel.modules.packages;
 
-import java.util.ArrayList;
-import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.StepRunner;
-import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.Script;
-import dev.rappel.engine.value.Value;
-import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.config.Presence;
-import java.util.stream.Stream;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.config.ConfigChange;
 import dev.rappel.modules.config.ConfigFile;
 import dev.rappel.modules.config.ConfigModule;
-import dev.rappel.modules.ScriptFactory;
-import dev.rappel.engine.module.HostAccess;
+import dev.rappel.modules.config.Presence;
+import java.util.ArrayList;
 import java.util.List;
-import dev.rappel.engine.module.Act;
-import dev.rappel.modules.config.ConfigChange;
+import java.util.stream.Stream;
 
 /** Adds or removes a source in apt's one-line format. */
 public final class AptRepositoryModule extends ConfigModule<AptRepositoryArguments, AptRepositoryModule.Sources> {
@@ -29,7 +29,8 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
      */
     public record Sources(List<ConfigFile> files, boolean refreshPending) {}
 
-    public static final ModuleSpec<AptRepositoryArguments> SPEC = ModuleSpec.of("apt_repository", AptRepositoryArguments.class, """
+    public static final ModuleSpec<AptRepositoryArguments> SPEC =
+            ModuleSpec.of("apt_repository", AptRepositoryArguments.class, """
         Adds a source to apt's `.list` files, or removes it from them. A source that is commented out is enabled \
         in place, and a file whose last line is removed is deleted.\
         """, """
@@ -46,7 +47,10 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
     }
 
     private static Script script(ModuleCall<AptRepositoryArguments> call, Value... parameters) {
-        return AptScripts.operation(call.texts("environment", call.args().environment()), call.args().deadline(), parameters);
+        return AptScripts.operation(
+                call.texts("environment", call.args().environment()),
+                call.args().deadline(),
+                parameters);
     }
 
     private static Script script(ModuleCall<AptRepositoryArguments> call, String... parameters) {
@@ -54,14 +58,16 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
     }
 
     @Override
-    protected Sources read(HostAccess host, ModuleCall<AptRepositoryArguments> call) throws Failure, InterruptedException {
+    protected Sources read(HostAccess host, ModuleCall<AptRepositoryArguments> call)
+            throws Failure, InterruptedException {
         AptRepositoryArguments args = call.args();
         if (args.repo().startsWith("ppa:")) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot change apt's sources")
                     .why("`ppa:` is not supported")
                     .help("give the PPA's URL and key to `deb822_repository`");
         }
-        ScriptResult reply = host.run(script(call, new Value.Text("sources"), call.text("repo", args.uri())).withImpact(Script.Impact.NONE));
+        ScriptResult reply = host.run(script(call, new Value.Text("sources"), call.text("repo", args.uri()))
+                .withImpact(Script.Impact.NONE));
         if (!reply.ok()) {
             throw StepRunner.failure("cannot read apt's sources", reply);
         }
@@ -77,7 +83,8 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
 
     @Override
     public Sources predict(Sources observed, ModuleCall<AptRepositoryArguments> call, List<Act> earlier) {
-        return new Sources(observed.files().stream().map(file -> file.after(earlier)).toList(), observed.refreshPending());
+        return new Sources(
+                observed.files().stream().map(file -> file.after(earlier)).toList(), observed.refreshPending());
     }
 
     /** Later tasks may install other packages than were planned. */
@@ -99,7 +106,9 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
         if (wanted && state.files().stream().noneMatch(file -> new SourceList(file.text()).mentions(source))) {
             ConfigFile file = state.files().getLast();
             change.createParent(file, file.state().own(0755));
-            change.write(args.mode().map(mode -> file.with(ConfigFile.mode(mode))).orElse(file), SourceList.content(call, new SourceList(file.text()).append(source)));
+            change.write(
+                    args.mode().map(mode -> file.with(ConfigFile.mode(mode))).orElse(file),
+                    SourceList.content(call, new SourceList(file.text()).append(source)));
             if (file.text().isEmpty()) {
                 added.add(file.path().text());
             }
@@ -115,17 +124,22 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
             }
         }
         boolean changed = !change.isEmpty();
-        change.outcome().put("changed", changed).put("repo", call.text("repo", args.repo())).put("state", args.state().word())
-                .put("sources_added", added).put("sources_removed", removed);
+        change.outcome()
+                .put("changed", changed)
+                .put("repo", call.text("repo", args.repo()))
+                .put("state", args.state().word())
+                .put("sources_added", added)
+                .put("sources_removed", removed);
         change.declare(AptEffect.SOURCES_CHANGED);
         if (args.updateCache() && (changed || state.refreshPending())) {
             if (changed) {
-                change.beginWith(new Step.Run(script(call, "request-refresh")), new Step.Run(script(call, "cancel-refresh")));
+                change.beginWith(
+                        new Step.Run(script(call, "request-refresh")), new Step.Run(script(call, "cancel-refresh")));
             }
-            change.addOrRevert(AptModule.refresh(script(call, "refresh", "" + args.updateCacheRetries(), "" + args.updateCacheRetryMaxDelay()))
+            change.addOrRevert(AptModule.refresh(script(
+                            call, "refresh", "" + args.updateCacheRetries(), "" + args.updateCacheRetryMaxDelay()))
                     .withEffects(List.of(AptEffect.LISTS_REFRESHED)));
         }
         change.requireRoot(state.files().getLast().isObservedByRoot(), "change apt's sources");
     }
-
 }

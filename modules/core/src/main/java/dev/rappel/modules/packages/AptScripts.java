@@ -20,7 +20,11 @@ record AptScripts(ModuleCall<AptArguments> call) {
     }
 
     Script refresh() {
-        return script(List.of(), "refresh", "" + options().updateCacheRetries(), "" + options().updateCacheRetryMaxDelay());
+        return script(
+                List.of(),
+                "refresh",
+                "" + options().updateCacheRetries(),
+                "" + options().updateCacheRetryMaxDelay());
     }
 
     /** Returns the simulation; with {@code refresh}, it uses a refreshed copy of the package lists. */

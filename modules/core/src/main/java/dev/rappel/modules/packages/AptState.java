@@ -1,8 +1,7 @@
 package dev.rappel.modules.packages;
 
-import dev.rappel.engine.module.Change;
-
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
@@ -21,11 +20,15 @@ import java.util.stream.Collectors;
  * @param blocker why there is no valid simulation
  */
 public record AptState(
-        DpkgDatabase database, AptRequest request, PackagePlan plan, boolean obsoleteFiles, Optional<Change.Blocked<AptState>> blocker) {
+        DpkgDatabase database,
+        AptRequest request,
+        PackagePlan plan,
+        boolean obsoleteFiles,
+        Optional<Change.Blocked<AptState>> blocker) {
     private static final PackagePlan NO_CHANGES = new PackagePlan(true, List.of(), Set.of(), Set.of());
 
-    private static final Change.Blocked<AptState> OUTDATED =
-            new Change.Blocked<>("earlier tasks change what apt would do", "run those tasks first", Change.Lifted.BY_ACTS);
+    private static final Change.Blocked<AptState> OUTDATED = new Change.Blocked<>(
+            "earlier tasks change what apt would do", "run those tasks first", Change.Lifted.BY_ACTS);
 
     /** Returns the state in which apt-get has nothing to do. */
     static AptState settled(DpkgDatabase database, AptRequest request) {
@@ -39,8 +42,14 @@ public record AptState(
             plan = PackagePlan.read(reply);
         } catch (Failure failure) {
             // An earlier task may add the repository or the package file.
-            String why = String.join("\n", failure.why(), String.join("\n", failure.evidence())).strip();
-            return new AptState(database, request, NO_CHANGES, false, Optional.of(new Change.Blocked<>(why, failure.help(), Change.Lifted.BY_ACTS)));
+            String why = String.join("\n", failure.why(), String.join("\n", failure.evidence()))
+                    .strip();
+            return new AptState(
+                    database,
+                    request,
+                    NO_CHANGES,
+                    false,
+                    Optional.of(new Change.Blocked<>(why, failure.help(), Change.Lifted.BY_ACTS)));
         }
         List<PackagePlan.Changed> changes = new ArrayList<>(plan.changes());
         // A package that an interrupted installation left unconfigured has no `Inst` line.

@@ -1,20 +1,20 @@
 package dev.rappel.modules.packages;
 
-import dev.rappel.engine.value.FileMode;
-import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.Script;
-import dev.rappel.engine.value.Value;
-import dev.rappel.modules.config.Presence;
-import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.FileMode;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.config.ConfigChange;
 import dev.rappel.modules.config.ConfigFile;
 import dev.rappel.modules.config.ConfigModule;
-import java.util.Optional;
-import dev.rappel.engine.module.HostAccess;
+import dev.rappel.modules.config.Presence;
 import java.util.List;
-import dev.rappel.engine.module.Act;
-import dev.rappel.modules.config.ConfigChange;
+import java.util.Optional;
 
 /** Writes or removes a source file in apt's deb822 format, with its signing key. */
 public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, Deb822RepositoryModule.Repository> {
@@ -26,7 +26,8 @@ public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, 
      */
     public record Repository(ConfigFile file, List<ConfigFile> keyFiles, Optional<SigningKey> key) {}
 
-    public static final ModuleSpec<Deb822Arguments> SPEC = ModuleSpec.of("deb822_repository", Deb822Arguments.class, """
+    public static final ModuleSpec<Deb822Arguments> SPEC =
+            ModuleSpec.of("deb822_repository", Deb822Arguments.class, """
         Writes or removes `/etc/apt/sources.list.d/NAME.sources`. It does not refresh the package lists. A key \
         that is given by its URL is downloaded by the host on every run, and replaced if it has changed.\
         """, """
@@ -50,13 +51,21 @@ public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, 
         Deb822Arguments args = call.args();
         ConfigFile file = ConfigFile.observe(host, args.path(), ConfigFile.mode(args.mode()));
         if (args.state() == Presence.ABSENT) {
-            return new Repository(file, List.of(ConfigFile.observe(host, args.keyPath(true)), ConfigFile.observe(host, args.keyPath(false))), Optional.empty());
+            return new Repository(
+                    file,
+                    List.of(
+                            ConfigFile.observe(host, args.keyPath(true)),
+                            ConfigFile.observe(host, args.keyPath(false))),
+                    Optional.empty());
         }
         if (args.keyUrl().isEmpty()) {
             return new Repository(file, List.of(), Optional.empty());
         }
-        ScriptResult reply = host.run(AptScripts.operation(call.texts("environment", args.environment()), args.deadline(),
-                        new Value.Text("download"), call.text("signed_by", args.keyUrl().get()))
+        ScriptResult reply = host.run(AptScripts.operation(
+                        call.texts("environment", args.environment()),
+                        args.deadline(),
+                        new Value.Text("download"),
+                        call.text("signed_by", args.keyUrl().get()))
                 .withImpact(Script.Impact.NONE));
         if (!reply.ok() || reply.out().isBlank()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot download the signing key")
@@ -64,12 +73,18 @@ public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, 
                     .help("check that the host can reach the URL in `signed_by`");
         }
         SigningKey key = new SigningKey(reply.out().strip());
-        return new Repository(file, List.of(ConfigFile.observe(host, args.keyPath(key.isArmored()), ConfigFile.mode(new FileMode(0644)))), Optional.of(key));
+        return new Repository(
+                file,
+                List.of(ConfigFile.observe(host, args.keyPath(key.isArmored()), ConfigFile.mode(new FileMode(0644)))),
+                Optional.of(key));
     }
 
     @Override
     public Repository predict(Repository observed, ModuleCall<Deb822Arguments> call, List<Act> earlier) {
-        return new Repository(observed.file().after(earlier), observed.keyFiles().stream().map(file -> file.after(earlier)).toList(), observed.key());
+        return new Repository(
+                observed.file().after(earlier),
+                observed.keyFiles().stream().map(file -> file.after(earlier)).toList(),
+                observed.key());
     }
 
     @Override
@@ -80,7 +95,9 @@ public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, 
             change.remove(state.file());
             state.keyFiles().forEach(change::remove);
         }
-        Optional<String> keyFile = state.keyFiles().reversed().stream().findFirst().map(file -> file.path().text());
+        Optional<String> keyFile = state.keyFiles().reversed().stream()
+                .findFirst()
+                .map(file -> file.path().text());
         if (args.state() == Presence.PRESENT) {
             state.key().ifPresent(key -> {
                 ConfigFile file = state.keyFiles().getFirst();
@@ -93,7 +110,13 @@ public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, 
         }
         change.declare(AptEffect.SOURCES_CHANGED);
         change.requireRoot(state.file().isObservedByRoot(), "change apt's sources");
-        change.outcome().put("repo", repo).put("dest", args.path())
-                .put("key_filename", keyFile.or(() -> args.signedBy().filter(key -> key.startsWith("/"))).<Value>map(Value.Text::new).orElse(new Value.Nothing()));
+        change.outcome()
+                .put("repo", repo)
+                .put("dest", args.path())
+                .put(
+                        "key_filename",
+                        keyFile.or(() -> args.signedBy().filter(key -> key.startsWith("/")))
+                                .<Value>map(Value.Text::new)
+                                .orElse(new Value.Nothing()));
     }
 }

@@ -37,6 +37,11 @@ public record PackagePlan(
         this(root, changes, available, configured, false, PackageUnits.NONE);
     }
 
+    /** Returns a copy whose rollback removes new packages without purging them. */
+    PackagePlan keepingConfiguration() {
+        return new PackagePlan(root, changes, available, changes.stream().map(Changed::name).collect(Collectors.toSet()), stale, units);
+    }
+
     PackagePlan with(List<Changed> remaining) {
         return new PackagePlan(root, remaining, available, configured, stale, units);
     }

@@ -1,15 +1,15 @@
 package dev.rappel.modules.packages;
 
-import java.util.Base64;
-import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.NewContent;
 import dev.rappel.modules.file.path.PathChangeSteps;
-import dev.rappel.modules.ScriptFactory;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import dev.rappel.engine.module.Sha256;
 import dev.rappel.modules.file.path.PathEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
 
 /** A downloaded OpenPGP key, which may be binary. */
 public record SigningKey(String base64) implements NewContent {

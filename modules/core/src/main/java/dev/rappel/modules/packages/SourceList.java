@@ -1,10 +1,10 @@
 package dev.rappel.modules.packages;
 
 import dev.rappel.engine.module.ModuleCall;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import dev.rappel.engine.value.Value;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The text of a file in the one-line format of sources.list(5). Edits leave all other lines as they are. */
 record SourceList(String text) {
@@ -15,7 +15,8 @@ record SourceList(String text) {
 
     /** Wraps the text of a source file, as a secret if the task has one or a URL has a password. */
     static Value content(ModuleCall<?> call, String text) {
-        boolean secret = !call.secret().isEmpty() || Pattern.compile("://[^/\\s]*@").matcher(text).find();
+        boolean secret = !call.secret().isEmpty()
+                || Pattern.compile("://[^/\\s]*@").matcher(text).find();
         return secret ? new Value.Secret(new Value.Text(text)) : new Value.Text(text);
     }
 
@@ -33,7 +34,8 @@ record SourceList(String text) {
     }
 
     String enable(String source) {
-        return lines().map(line -> source(uncommented(line)).equals(source) ? uncommented(line) : line).collect(Collectors.joining());
+        return lines().map(line -> source(uncommented(line)).equals(source) ? uncommented(line) : line)
+                .collect(Collectors.joining());
     }
 
     String append(String source) {

@@ -1,20 +1,20 @@
 package dev.rappel.modules.system;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import java.util.ArrayList;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.ModuleSpec;
-import java.util.Map;
-import dev.rappel.modules.config.ConfigModule;
 import dev.rappel.modules.ScriptFactory;
-import java.util.Optional;
-import dev.rappel.engine.module.HostAccess;
-import java.util.List;
-import dev.rappel.engine.module.Act;
 import dev.rappel.modules.config.ConfigChange;
+import dev.rappel.modules.config.ConfigModule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Installs, selects or removes an alternative. */
 public final class AlternativesModule extends ConfigModule<AlternativesArguments, AlternativesModule.Observed> {
@@ -28,7 +28,8 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
      */
     public record Observed(boolean root, boolean pathExists, LinkGroup group, boolean outdated) {}
 
-    public static final ModuleSpec<AlternativesArguments> SPEC = ModuleSpec.of("alternatives", AlternativesArguments.class, """
+    public static final ModuleSpec<AlternativesArguments> SPEC =
+            ModuleSpec.of("alternatives", AlternativesArguments.class, """
         Installs, selects or removes an alternative with `update-alternatives`.\
         """, """
         - name: Use the legacy iptables
@@ -44,16 +45,26 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
     }
 
     @Override
-    protected Observed read(HostAccess host, ModuleCall<AlternativesArguments> call) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(ScriptFactory.reading(QUERY, call.args().name(), call.args().path()));
+    protected Observed read(HostAccess host, ModuleCall<AlternativesArguments> call)
+            throws Failure, InterruptedException {
+        ScriptResult reply = host.run(
+                ScriptFactory.reading(QUERY, call.args().name(), call.args().path()));
         Map<String, String> output = ScriptFactory.parseOutput(reply, "cannot list the host's alternatives");
-        return new Observed(output.getOrDefault("me", "").equals("0"), output.containsKey("exists"), LinkGroup.parse(reply.out()), false);
+        return new Observed(
+                output.getOrDefault("me", "").equals("0"),
+                output.containsKey("exists"),
+                LinkGroup.parse(reply.out()),
+                false);
     }
 
     @Override
     public Observed predict(Observed observed, ModuleCall<AlternativesArguments> call, List<Act> earlier) {
-        return new Observed(observed.root(), observed.pathExists(), observed.group(),
-                call.done().isEmpty() && earlier.stream().anyMatch(act -> act.subject().equals(subject(call.args()))));
+        return new Observed(
+                observed.root(),
+                observed.pathExists(),
+                observed.group(),
+                call.done().isEmpty()
+                        && earlier.stream().anyMatch(act -> act.subject().equals(subject(call.args()))));
     }
 
     /** Later tasks may use the links. */
@@ -73,28 +84,70 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
         if (state.outdated()) {
             change.block("an earlier task changes " + subject(args), "run that task first", Change.Lifted.BY_ACTS);
         }
-        Optional<LinkGroup.Alternative> existing = Optional.ofNullable(group.alternatives().get(args.path()));
+        Optional<LinkGroup.Alternative> existing =
+                Optional.ofNullable(group.alternatives().get(args.path()));
         List<String> messages = new ArrayList<>();
         if (args.state() == AlternativesArguments.State.ABSENT) {
-            existing.ifPresent(old -> add(change, messages, Act.Kind.REMOVE, args, "remove " + args.path(),
-                    run("--remove", args.name(), args.path()), reinstall(args, group, old)));
-        } else if (existing.filter(old -> args.priority().orElse(old.priority()) == old.priority() && args.subcommands().map(old::has).orElse(true)).isEmpty()) {
+            existing.ifPresent(old -> add(
+                    change,
+                    messages,
+                    Act.Kind.REMOVE,
+                    args,
+                    "remove " + args.path(),
+                    run("--remove", args.name(), args.path()),
+                    reinstall(args, group, old)));
+        } else if (existing.filter(old -> args.priority().orElse(old.priority()) == old.priority()
+                        && args.subcommands().map(old::has).orElse(true))
+                .isEmpty()) {
             Optional<String> link = args.link().or(group::link);
             if (!state.pathExists()) {
-                change.block("no such file: " + args.path(), "install it in an earlier task, or correct `path`", Change.Lifted.BY_ACTS);
+                change.block(
+                        "no such file: " + args.path(),
+                        "install it in an earlier task, or correct `path`",
+                        Change.Lifted.BY_ACTS);
             } else if (link.isEmpty()) {
-                change.block("the host does not report the link of " + args.name(), "set `link`", Change.Lifted.BY_PROGRAMS);
+                change.block(
+                        "the host does not report the link of " + args.name(), "set `link`", Change.Lifted.BY_PROGRAMS);
             }
-            int priority = args.priority().or(() -> existing.map(LinkGroup.Alternative::priority)).orElse(DEFAULT_PRIORITY);
-            add(change, messages, existing.isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE, args, "install " + args.path() + " with priority " + priority,
-                    install(args, link.orElse(""), new LinkGroup.Alternative(priority, args.subcommands().orElse(List.of()))),
-                    existing.map(old -> reinstall(args, group, old)).orElse(Optional.of(
-                            ScriptFactory.step("! update-alternatives --display \"$1\" | grep -qF \"$2 - \" || update-alternatives --remove \"$1\" \"$2\"", args.name(), args.path()))));
+            int priority = args.priority()
+                    .or(() -> existing.map(LinkGroup.Alternative::priority))
+                    .orElse(DEFAULT_PRIORITY);
+            add(
+                    change,
+                    messages,
+                    existing.isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE,
+                    args,
+                    "install " + args.path() + " with priority " + priority,
+                    install(
+                            args,
+                            link.orElse(""),
+                            new LinkGroup.Alternative(
+                                    priority, args.subcommands().orElse(List.of()))),
+                    existing.map(old -> reinstall(args, group, old))
+                            .orElse(Optional.of(ScriptFactory.step(
+                                    "! update-alternatives --display \"$1\" | grep -qF \"$2 - \" || update-alternatives --remove \"$1\" \"$2\"",
+                                    args.name(),
+                                    args.path()))));
         }
-        if (args.state() == AlternativesArguments.State.SELECTED && !group.current().equals(Optional.of(args.path()))) {
-            add(change, messages, Act.Kind.CHANGE, args, group.current().map(old -> old + " → ").orElse("select ") + args.path(), run("--set", args.name(), args.path()), Optional.of(select(args, group)));
+        if (args.state() == AlternativesArguments.State.SELECTED
+                && !group.current().equals(Optional.of(args.path()))) {
+            add(
+                    change,
+                    messages,
+                    Act.Kind.CHANGE,
+                    args,
+                    group.current().map(old -> old + " → ").orElse("select ") + args.path(),
+                    run("--set", args.name(), args.path()),
+                    Optional.of(select(args, group)));
         } else if (args.state() == AlternativesArguments.State.AUTO && group.manual()) {
-            add(change, messages, Act.Kind.CHANGE, args, "manual → auto", run("--auto", args.name()), Optional.of(select(args, group)));
+            add(
+                    change,
+                    messages,
+                    Act.Kind.CHANGE,
+                    args,
+                    "manual → auto",
+                    run("--auto", args.name()),
+                    Optional.of(select(args, group)));
         }
         if (group.current().isPresent()) {
             change.afterUndo(select(args, group));
@@ -103,7 +156,14 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
         change.outcome().put("msg", String.join("; ", messages));
     }
 
-    private static void add(ConfigChange change, List<String> messages, Act.Kind kind, AlternativesArguments args, String description, Step step, Optional<Step> revert) {
+    private static void add(
+            ConfigChange change,
+            List<String> messages,
+            Act.Kind kind,
+            AlternativesArguments args,
+            String description,
+            Step step,
+            Optional<Step> revert) {
         messages.add(description);
         Act act = Act.quiet(kind, subject(args), description, step);
         if (revert.isPresent()) {
@@ -115,20 +175,26 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
 
     /** Returns the step that restores an alternative; empty if its links are unknown. */
     private static Optional<Step> reinstall(AlternativesArguments args, LinkGroup group, LinkGroup.Alternative old) {
-        return group.link().or(args::link)
-                .filter(_ -> old.subcommands().stream().noneMatch(one -> one.link().isEmpty()))
+        return group.link()
+                .or(args::link)
+                .filter(_ ->
+                        old.subcommands().stream().noneMatch(one -> one.link().isEmpty()))
                 .map(link -> install(args, link, old));
     }
 
     /** Returns the step that restores the group's choice. */
     private static Step select(AlternativesArguments args, LinkGroup group) {
-        return group.current().filter(_ -> group.manual())
+        return group.current()
+                .filter(_ -> group.manual())
                 .map(path -> run("--set", args.name(), path))
-                .orElse(ScriptFactory.step("! update-alternatives --display \"$1\" > /dev/null 2>&1 || update-alternatives --auto \"$1\"", args.name()));
+                .orElse(ScriptFactory.step(
+                        "! update-alternatives --display \"$1\" > /dev/null 2>&1 || update-alternatives --auto \"$1\"",
+                        args.name()));
     }
 
     private static Step install(AlternativesArguments args, String link, LinkGroup.Alternative alternative) {
-        List<String> words = new ArrayList<>(List.of("--install", link, args.name(), args.path(), "" + alternative.priority()));
+        List<String> words =
+                new ArrayList<>(List.of("--install", link, args.name(), args.path(), "" + alternative.priority()));
         alternative.subcommands().forEach(one -> words.addAll(List.of("--slave", one.link(), one.name(), one.path())));
         return run(words.toArray(String[]::new));
     }

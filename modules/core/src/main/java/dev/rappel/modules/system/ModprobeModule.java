@@ -1,27 +1,27 @@
 package dev.rappel.modules.system;
 
-import java.util.ArrayList;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import java.util.TreeSet;
-import dev.rappel.engine.module.ScriptResult;
-import java.util.regex.Pattern;
-import dev.rappel.engine.module.Step;
-import dev.rappel.engine.value.Value;
-import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.config.Presence;
-import java.util.stream.Stream;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.modules.config.ConfigFile;
-import java.util.Map;
-import dev.rappel.modules.config.ConfigModule;
-import java.util.Set;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.engine.module.HostAccess;
-import java.util.List;
-import dev.rappel.engine.module.Act;
 import dev.rappel.modules.config.ConfigChange;
+import dev.rappel.modules.config.ConfigFile;
+import dev.rappel.modules.config.ConfigModule;
+import dev.rappel.modules.config.Presence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Loads or unloads a kernel module, now and at boot. */
 public final class ModprobeModule extends ConfigModule<ModprobeArguments, ModprobeModule.KernelModule> {
@@ -36,7 +36,8 @@ public final class ModprobeModule extends ConfigModule<ModprobeArguments, Modpro
      */
     public record KernelModule(boolean root, boolean loaded, boolean loadable, List<ConfigFile> files) {}
 
-    public static final ModuleSpec<ModprobeArguments> SPEC = ModuleSpec.of("modprobe", ModprobeArguments.class, """
+    public static final ModuleSpec<ModprobeArguments> SPEC =
+            ModuleSpec.of("modprobe", ModprobeArguments.class, """
         Loads or unloads a kernel module, and can make the host load it at boot.\
         """, """
         - name: Filter bridged traffic
@@ -52,26 +53,38 @@ public final class ModprobeModule extends ConfigModule<ModprobeArguments, Modpro
     }
 
     @Override
-    protected KernelModule read(HostAccess host, ModuleCall<ModprobeArguments> call) throws Failure, InterruptedException {
+    protected KernelModule read(HostAccess host, ModuleCall<ModprobeArguments> call)
+            throws Failure, InterruptedException {
         String name = call.args().name();
         ScriptResult reply = host.run(ScriptFactory.reading(QUERY, name));
         Map<String, String> output = ScriptFactory.parseOutput(reply, "cannot list the host's kernel modules");
         List<ConfigFile> files = new ArrayList<>();
         if (call.args().persistent() != ModprobeArguments.Persistence.DISABLED) {
-            Set<String> paths = new TreeSet<>(List.of(LOAD_DIRECTORY + name + ".conf", OPTIONS_DIRECTORY + name + ".conf"));
+            Set<String> paths =
+                    new TreeSet<>(List.of(LOAD_DIRECTORY + name + ".conf", OPTIONS_DIRECTORY + name + ".conf"));
             reply.out().lines().filter(line -> line.startsWith("/")).forEach(paths::add);
             for (String path : paths) {
                 files.add(ConfigFile.observe(host, path));
             }
         }
-        return new KernelModule(output.getOrDefault("me", "").equals("0"), output.containsKey("loaded"), output.containsKey("exists"), files);
+        return new KernelModule(
+                output.getOrDefault("me", "").equals("0"),
+                output.containsKey("loaded"),
+                output.containsKey("exists"),
+                files);
     }
 
     @Override
     public KernelModule predict(KernelModule observed, ModuleCall<ModprobeArguments> call, List<Act> earlier) {
-        boolean loaded = earlier.stream().filter(act -> act.subject().equals(subject(call.args())))
-                .map(act -> act.kind() == Act.Kind.CREATE).reduce(observed.loaded(), (_, last) -> last);
-        return new KernelModule(observed.root(), loaded, observed.loadable() || observed.loaded(), observed.files().stream().map(file -> file.after(earlier)).toList());
+        boolean loaded = earlier.stream()
+                .filter(act -> act.subject().equals(subject(call.args())))
+                .map(act -> act.kind() == Act.Kind.CREATE)
+                .reduce(observed.loaded(), (_, last) -> last);
+        return new KernelModule(
+                observed.root(),
+                loaded,
+                observed.loadable() || observed.loaded(),
+                observed.files().stream().map(file -> file.after(earlier)).toList());
     }
 
     /** A module brings devices and kernel parameters. */
@@ -88,16 +101,29 @@ public final class ModprobeModule extends ConfigModule<ModprobeArguments, Modpro
     protected void plan(KernelModule state, ModuleCall<ModprobeArguments> call, ConfigChange change) {
         ModprobeArguments args = call.args();
         String name = args.name();
-        change.outcome().put("name", name).put("params", args.params()).put("state", args.state().word());
+        change.outcome()
+                .put("name", name)
+                .put("params", args.params())
+                .put("state", args.state().word());
         // An alias loads a module that has another name, so it never appears to be loaded.
         if (args.state() == Presence.PRESENT && !state.loaded() && call.done().isEmpty()) {
             if (!state.loadable()) {
-                change.block("the kernel has no module " + name, "install it in an earlier task, or correct `name`", Change.Lifted.BY_PROGRAMS);
+                change.block(
+                        "the kernel has no module " + name,
+                        "install it in an earlier task, or correct `name`",
+                        Change.Lifted.BY_PROGRAMS);
             }
-            change.add(Act.quiet(Act.Kind.CREATE, subject(args), ("load " + args.params()).strip(), modprobe(Stream.concat(Stream.of(name), args.parameters().stream()))),
+            change.add(
+                    Act.quiet(
+                            Act.Kind.CREATE,
+                            subject(args),
+                            ("load " + args.params()).strip(),
+                            modprobe(Stream.concat(Stream.of(name), args.parameters().stream()))),
                     modprobe(Stream.of("-r", name)));
         } else if (args.state() == Presence.ABSENT && state.loaded()) {
-            change.add(Act.quiet(Act.Kind.REMOVE, subject(args), "unload", modprobe(Stream.of("-r", name))), modprobe(Stream.of(name)));
+            change.add(
+                    Act.quiet(Act.Kind.REMOVE, subject(args), "unload", modprobe(Stream.of("-r", name))),
+                    modprobe(Stream.of(name)));
         }
         if (state.files().stream().allMatch(change::requireReadable)) {
             planBoot(state.files(), args, change);
@@ -114,14 +140,21 @@ public final class ModprobeModule extends ConfigModule<ModprobeArguments, Modpro
             boolean loads = directory.equals(LOAD_DIRECTORY);
             Pattern entry = loads ? load : option;
             List<String> entries = !wanted ? List.of() : loads ? List.of(name) : args.parameters();
-            List<ConfigFile> inDirectory = files.stream().filter(file -> file.path().text().startsWith(directory)).toList();
-            Set<String> found = inDirectory.stream().flatMap(file -> entry.matcher(file.text()).results()).map(line -> line.group(1)).collect(Collectors.toSet());
+            List<ConfigFile> inDirectory = files.stream()
+                    .filter(file -> file.path().text().startsWith(directory))
+                    .toList();
+            Set<String> found = inDirectory.stream()
+                    .flatMap(file -> entry.matcher(file.text()).results())
+                    .map(line -> line.group(1))
+                    .collect(Collectors.toSet());
             if (found.equals(Set.copyOf(entries))) {
                 continue;
             }
             for (ConfigFile file : inDirectory) {
                 String text = wanted && file.path().text().equals(directory + name + ".conf")
-                        ? entries.stream().map(one -> loads ? one : "options " + name + " " + one).collect(Collectors.joining("\n", "", "\n"))
+                        ? entries.stream()
+                                .map(one -> loads ? one : "options " + name + " " + one)
+                                .collect(Collectors.joining("\n", "", "\n"))
                         : entry.matcher(file.text()).replaceAll("#$0");
                 if (!text.equals(file.text())) {
                     change.write(file, new Value.Text(text));
