@@ -1,16 +1,15 @@
 package dev.rappel.modules;
 
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.engine.module.Script;
-import java.util.LinkedHashMap;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.SequencedMap;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.value.Value;
-import java.nio.file.Path;
-import java.nio.file.Files;
-
+import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /** This machine as a host whose system directories are in a test's directory, with tools that the test supplies. */
 public final class RelocatedHost extends LocalHost {
@@ -33,7 +32,8 @@ public final class RelocatedHost extends LocalHost {
     public ScriptResult run(Script script) throws InterruptedException {
         SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
         environment.put("PATH", new Value.Text(root.resolve("bin") + ":/usr/bin:/bin"));
-        String text = script.text().replaceAll("/var/lib/(?=apt|dpkg)|/etc/(?=apt)|/usr/sbin/|/proc/(?=sys/|modules)", root + "/");
+        String text = script.text()
+                .replaceAll("/var/lib/(?=apt|dpkg)|/etc/(?=apt)|/usr/sbin/|/proc/(?=sys/|modules)", root + "/");
         return super.run(new Script(text, script.parameters(), environment, script.deadline()));
     }
 }

@@ -39,7 +39,13 @@ public record PackagePlan(
 
     /** Returns a copy whose rollback removes new packages without purging them. */
     PackagePlan keepingConfiguration() {
-        return new PackagePlan(root, changes, available, changes.stream().map(Changed::name).collect(Collectors.toSet()), stale, units);
+        return new PackagePlan(
+                root,
+                changes,
+                available,
+                changes.stream().map(Changed::name).collect(Collectors.toSet()),
+                stale,
+                units);
     }
 
     PackagePlan with(List<Changed> remaining) {

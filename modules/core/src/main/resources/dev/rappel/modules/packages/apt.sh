@@ -9,6 +9,7 @@ policy=/usr/sbin/policy-rc.d
 # Exists from a change of the sources until the next refresh, so that an interrupted task still refreshes.
 pending=/var/lib/apt/lists/partial/rappel-refresh-pending
 apt_copy=
+scratch=
 
 # $1 attempts, $2 longest delay in seconds.
 refresh() {

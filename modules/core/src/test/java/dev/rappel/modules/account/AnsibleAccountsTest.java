@@ -1,22 +1,25 @@
 package dev.rappel.modules.account;
 
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import dev.rappel.modules.Arguments;
-import java.util.List;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.modules.Arguments;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
 class AnsibleAccountsTest {
     private static String edit(String yaml, String text) {
-        return Arguments.of(AuthorizedKeyArguments.class, "{user: app, " + yaml + "}").edit(text);
+        return Arguments.of(AuthorizedKeyArguments.class, "{user: app, " + yaml + "}")
+                .edit(text);
     }
 
     @Test
     void aKeyIsIdentifiedByItsBlob() {
         String file = "# note\nno-pty,command=\"echo ssh-rsa X, y\" ssh-rsa AAAA  me\nssh-rsa BBBB";
-        assertThat(edit("key: 'command=\"echo ssh-rsa X, y\",no-pty ssh-rsa AAAA me'", file)).isEqualTo(file);
+        assertThat(edit("key: 'command=\"echo ssh-rsa X, y\",no-pty ssh-rsa AAAA me'", file))
+                .isEqualTo(file);
         assertThat(edit("key: ssh-rsa AAAA", file)).isEqualTo("# note\nssh-rsa BBBB\nssh-rsa AAAA \n");
         assertThat(edit("key: ssh-rsa AAAA other, state: absent", file)).isEqualTo("# note\nssh-rsa BBBB");
         assertThat(edit("key: ssh-rsa BBBB, exclusive: true", file)).isEqualTo("ssh-rsa BBBB");
@@ -39,7 +42,8 @@ class AnsibleAccountsTest {
 
     @Test
     void agesOnlyTheFieldsThatDiffer() {
-        PasswordAging aging = Arguments.of(PasswordAging.class, "{expires: -1, password_expire_min: 0, password_expire_max: 90}");
+        PasswordAging aging =
+                Arguments.of(PasswordAging.class, "{expires: -1, password_expire_min: 0, password_expire_max: 90}");
         assertThat(aging.options(Optional.of("20000:0:99999:7:::"))).containsExactly("--maxdays=90");
         assertThat(aging.options(Optional.of("20000:0:90:7::20100:"))).containsExactly("--expiredate=-1");
     }

@@ -1,16 +1,17 @@
 package dev.rappel.modules.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rappel.engine.module.Undo;
+import dev.rappel.modules.Arguments;
+import dev.rappel.modules.RelocatedHost;
+import dev.rappel.testkit.Rounds;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.rappel.modules.Arguments;
-import dev.rappel.testkit.Rounds;
-import dev.rappel.engine.module.Undo;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class SysctlAnsibleModuleTest {
     @Test
@@ -35,7 +36,11 @@ class SysctlAnsibleModuleTest {
             -q) echo "${4#*=}" > "HERE/sys/${4%=*}" ;;
             esac
             """);
-        Undo undo = Rounds.run(host, new SysctlAnsibleModule(), Arguments.call(SysctlArguments.class, "{name: a, value: 'yes', sysctl_file: " + file + "}")).undo();
+        Undo undo = Rounds.run(
+                        host,
+                        new SysctlAnsibleModule(),
+                        Arguments.call(SysctlArguments.class, "{name: a, value: 'yes', sysctl_file: " + file + "}"))
+                .undo();
         assertThat(live.resolve("a")).hasContent("1");
         assertThat(live.resolve("b")).hasContent("2");
         Rounds.undo(host, undo);

@@ -1,23 +1,25 @@
 package dev.rappel.modules.packages;
 
-import org.junit.jupiter.api.io.TempDir;
-import dev.rappel.engine.module.Step;
-import dev.rappel.modules.Arguments;
-import dev.rappel.engine.module.Act;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import dev.rappel.testkit.Rounds;
-import dev.rappel.engine.module.Change;
-import dev.rappel.engine.text.Failure;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.List;
-import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.value.Value;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Arguments;
+import dev.rappel.modules.RelocatedHost;
+import dev.rappel.testkit.Rounds;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AptModuleTest {
     @TempDir
@@ -33,7 +35,8 @@ class AptModuleTest {
         Files.createDirectories(directory.resolve("dpkg"));
         Files.writeString(directory.resolve("dpkg/status"), "");
         Files.writeString(directory.resolve("apt/lists/main_Packages"), "");
-        Files.writeString(directory.resolve("apt/extended_states"), "Package: lib\nArchitecture: amd64\nAuto-Installed: 1\n");
+        Files.writeString(
+                directory.resolve("apt/extended_states"), "Package: lib\nArchitecture: amd64\nAuto-Installed: 1\n");
         host.tool("id", "echo 0");
         host.tool("dpkg", "echo amd64");
         host.tool("apt-cache", "echo 'db | 1.0 | main'");
@@ -65,12 +68,14 @@ class AptModuleTest {
     }
 
     private List<String> targets(String yaml) throws Exception {
-        return AptRequest.of(call(yaml).args(), DpkgDatabase.read(host.run(DpkgDatabase.query(List.of())))).targets();
+        return AptRequest.of(call(yaml).args(), DpkgDatabase.read(host.run(DpkgDatabase.query(List.of()))))
+                .targets();
     }
 
     @Test
     void doesNotStartAptIfDpkgCanAnswer() throws Exception {
-        assertThat(acts("{name: [db, 'db:amd64', db=1.0], cache_valid_time: 3600}")).isEmpty();
+        assertThat(acts("{name: [db, 'db:amd64', db=1.0], cache_valid_time: 3600}"))
+                .isEmpty();
         assertThat(acts("{name: [old, tool, db=2.0], state: absent}")).isEmpty();
         assertThat(directory.resolve("calls")).doesNotExist();
     }
@@ -78,7 +83,8 @@ class AptModuleTest {
     @Test
     void passesOnlyPackagesThatMayChange() throws Exception {
         assertThat(targets("{name: [db, tool, old, lib=1.*]}")).containsExactly("tool", "old", "lib=1.*");
-        assertThat(targets("{name: [db, tool], state: latest, only_upgrade: true}")).containsExactly("db");
+        assertThat(targets("{name: [db, tool], state: latest, only_upgrade: true}"))
+                .containsExactly("db");
         assertThat(targets("{name: ['?l*', 'li*'], state: absent}")).containsExactly("lib");
         assertThat(targets("{name: ['?l*'], state: absent, purge: true}")).containsExactly("old");
     }
@@ -100,13 +106,17 @@ class AptModuleTest {
     void downloadsMissingListsUnlessTheTaskForbidsIt() throws Exception {
         Files.delete(directory.resolve("apt/lists/main_Packages"));
         assertThat(acts("{name: [tool]}")).extracting(Act::subject).containsExactly("package lists", "packages");
-        assertThat(acts("{name: [tool], update_cache: false}")).extracting(Act::subject).containsExactly("packages");
+        assertThat(acts("{name: [tool], update_cache: false}"))
+                .extracting(Act::subject)
+                .containsExactly("packages");
     }
 
     @Test
     void anEarlierTaskMayProvideAnUnknownPackage() throws Exception {
         assertThat(Rounds.diff(host, apt, call("{name: [unknown]}")))
-                .isInstanceOfSatisfying(Change.Blocked.class, blocked -> assertThat(blocked.lifted()).isEqualTo(Change.Lifted.BY_ACTS));
+                .isInstanceOfSatisfying(
+                        Change.Blocked.class,
+                        blocked -> assertThat(blocked.lifted()).isEqualTo(Change.Lifted.BY_ACTS));
     }
 
     @Test
@@ -127,13 +137,15 @@ class AptModuleTest {
 
     @Test
     void aRollbackDoesNotPurge() throws Exception {
-        Undo.Steps undo = (Undo.Steps) Rounds.run(host, apt, call("{name: [tool]}")).undo();
+        Undo.Steps undo =
+                (Undo.Steps) Rounds.run(host, apt, call("{name: [tool]}")).undo();
         assertThat(((Step.Run) undo.steps().getLast()).script().parameters()).endsWith(new Value.Text("~tool=1.0"));
     }
 
     @Test
     void refusesTheArgumentsOfAnotherPackageManager() {
-        assertThatThrownBy(() -> Rounds.observe(host, new DnfModule(), Arguments.call(DnfArguments.class, "{name: [db]}")))
+        assertThatThrownBy(
+                        () -> Rounds.observe(host, new DnfModule(), Arguments.call(DnfArguments.class, "{name: [db]}")))
                 .isInstanceOf(Failure.class);
         AnsiblePackageArguments args = Arguments.of(AnsiblePackageArguments.class, "{name: [db], enablerepo: [epel]}");
         assertThat(args.mismatch(PackageManager.APT)).isPresent();
@@ -145,7 +157,10 @@ class AptModuleTest {
         Files.delete(directory.resolve("dpkg/status"));
         host.tool("rpm", "exit 1");
         host.tool("dnf", "echo \"$*\" >> HERE/calls");
-        Rounds.observe(host, new DnfModule(), Arguments.call(DnfArguments.class, "{name: [db], enablerepo: [epel], disablerepo: ['*']}"));
+        Rounds.observe(
+                host,
+                new DnfModule(),
+                Arguments.call(DnfArguments.class, "{name: [db], enablerepo: [epel], disablerepo: ['*']}"));
         assertThat(directory.resolve("calls")).content().contains("install db --disablerepo=* --enablerepo=epel");
     }
 }

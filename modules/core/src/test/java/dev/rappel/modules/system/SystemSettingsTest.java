@@ -1,18 +1,20 @@
 package dev.rappel.modules.system;
 
-import java.util.Map;
-import org.junit.jupiter.api.io.TempDir;
-import dev.rappel.modules.Arguments;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import dev.rappel.testkit.Rounds;
-import java.util.Optional;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rappel.engine.module.Change;
-import java.util.List;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.modules.Arguments;
+import dev.rappel.modules.RelocatedHost;
+import dev.rappel.testkit.Rounds;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SystemSettingsTest {
     @Test
@@ -33,9 +35,18 @@ class SystemSettingsTest {
               slave editor.1: /man/ed.1
             /bin/nano - priority 40
             """);
-        assertThat(group).isEqualTo(new LinkGroup(true, Optional.of("/usr/bin/editor"), Optional.of("/bin/ed"), Map.of(
-                "/bin/ed", new LinkGroup.Alternative(-100, List.of(new AlternativesArguments.Subcommand("editor.1", "/man/editor.1", "/man/ed.1"))),
-                "/bin/nano", new LinkGroup.Alternative(40, List.of()))));
+        assertThat(group)
+                .isEqualTo(new LinkGroup(
+                        true,
+                        Optional.of("/usr/bin/editor"),
+                        Optional.of("/bin/ed"),
+                        Map.of(
+                                "/bin/ed",
+                                        new LinkGroup.Alternative(
+                                                -100,
+                                                List.of(new AlternativesArguments.Subcommand(
+                                                        "editor.1", "/man/editor.1", "/man/ed.1"))),
+                                "/bin/nano", new LinkGroup.Alternative(40, List.of()))));
     }
 
     @Test
@@ -47,14 +58,20 @@ class SystemSettingsTest {
              follower jar: (null)
             Current `best' version is /jvm/java.
             """);
-        assertThat(group).isEqualTo(new LinkGroup(false, Optional.empty(), Optional.of("/jvm/java"), Map.of("/jvm/java", new LinkGroup.Alternative(17, List.of()))));
+        assertThat(group)
+                .isEqualTo(new LinkGroup(
+                        false,
+                        Optional.empty(),
+                        Optional.of("/jvm/java"),
+                        Map.of("/jvm/java", new LinkGroup.Alternative(17, List.of()))));
     }
 
     @Test
     void loadsAKernelModuleAndUnloadsItInARollback(@TempDir Path directory) throws Exception {
         RelocatedHost host = new RelocatedHost(directory);
         host.tool("id", "echo 0");
-        host.tool("modprobe", "case $1 in -n) ;; -r) : > HERE/modules ;; *) echo \"$*\" | tr - _ > HERE/modules ;; esac");
+        host.tool(
+                "modprobe", "case $1 in -n) ;; -r) : > HERE/modules ;; *) echo \"$*\" | tr - _ > HERE/modules ;; esac");
         ModuleCall<ModprobeArguments> call = Arguments.call(ModprobeArguments.class, "{name: my-demo, params: size=1}");
         Undo undo = Rounds.run(host, new ModprobeModule(), call).undo();
         assertThat(directory.resolve("modules")).hasContent("my_demo size=1");
