@@ -7,6 +7,7 @@ import dev.rappel.modules.account.AnsibleUserModule;
 import dev.rappel.modules.account.AuthorizedKeyModule;
 import dev.rappel.modules.host.SysctlAnsibleModule;
 import dev.rappel.modules.packages.AnsiblePackageModule;
+import dev.rappel.modules.packages.AptKeyModule;
 import dev.rappel.modules.packages.AptModule;
 import dev.rappel.modules.packages.AptRepositoryModule;
 import dev.rappel.modules.packages.Deb822RepositoryModule;
@@ -57,6 +58,7 @@ public final class AnsibleSystemModules implements AnsibleModuleSource {
                 AnsibleModule.of(AptRepositoryModule.SPEC, AptRepositoryModule::new)
                         .withAliases(Map.of("update-cache", "update_cache")),
                 AnsibleModule.of(Deb822RepositoryModule.SPEC, Deb822RepositoryModule::new),
+                AnsibleModule.of(AptKeyModule.SPEC, AptKeyModule::new),
                 AnsibleModule.of(DpkgSelectionsModule.SPEC, DpkgSelectionsModule::new),
                 AnsibleModule.of(SysctlAnsibleModule.SPEC, SysctlAnsibleModule::new, "ansible.builtin.sysctl")
                         .withAliases(Map.of("key", "name", "val", "value")),

@@ -126,7 +126,7 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
         boolean changed = !change.isEmpty();
         change.outcome()
                 .put("changed", changed)
-                .put("repo", call.text("repo", args.repo()))
+                .put("repo", SourceList.content(call, args.repo()))
                 .put("state", args.state().word())
                 .put("sources_added", added)
                 .put("sources_removed", removed);

@@ -13,6 +13,8 @@ import dev.rappel.modules.config.ConfigChange;
 import dev.rappel.modules.config.ConfigFile;
 import dev.rappel.modules.config.ConfigModule;
 import dev.rappel.modules.config.Presence;
+import dev.rappel.modules.file.path.PathEntry;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -107,6 +109,19 @@ public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, 
             String stanza = args.stanza(keyFile.or(args::signedBy));
             repo = SourceList.content(call, stanza);
             change.write(state.file(), repo);
+            PathEntry.Owned owned = state.file()
+                    .state()
+                    .at()
+                    .permissions()
+                    .orElse(state.file().state().own(0));
+            change.outcome()
+                    .put("state", "file")
+                    .put("uid", owned.uid())
+                    .put("gid", owned.gid())
+                    .put("owner", owned.user())
+                    .put("group", owned.group())
+                    .put("mode", args.mode().toString())
+                    .put("size", stanza.getBytes(StandardCharsets.UTF_8).length);
         }
         change.declare(AptEffect.SOURCES_CHANGED);
         change.requireRoot(state.file().isObservedByRoot(), "change apt's sources");

@@ -13,6 +13,7 @@ import dev.rappel.modules.RelocatedHost;
 import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,15 @@ class AptSourcesTest {
         assertThat(args.stanza(Optional.of("BEGIN\n\n key\n")))
                 .isEqualTo(
                         "Enabled: no\nX-Repolib-Name: My_Repo\nSigned-By:\n    BEGIN\n    .\n    key\nTypes: deb\nURIs: a b\n");
+    }
+
+    @Test
+    void findsAnUnexpiredKeyByAnyFormOfItsId() {
+        List<AptKeyModule.Key> keys = AptKeyModule.Key.parse(
+                "pub:-:255:22:0123456789ABCDEF:1:\nsub:e:255:22:FFFFFFFF89ABCDEF:1:\nuid:-::::\n");
+        assertThat(List.of("89ABCDEF", "0123456789ABCDEF", "AAAA0123456789ABCDEF"))
+                .allSatisfy(id -> assertThat(keys.stream().filter(key -> key.isValidAs(id)))
+                        .containsExactly(keys.getFirst()));
     }
 
     private ModuleCall<AptRepositoryArguments> add() {
