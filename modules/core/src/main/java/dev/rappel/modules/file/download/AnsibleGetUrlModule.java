@@ -52,6 +52,8 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
         MATCHES_RESPONSE,
         /** {@code dest} ends with a slash, but is not a directory. */
         NO_DIRECTORY,
+        /** The server refused this task's download. */
+        REFUSED,
         /** Earlier tasks change it. */
         KNOWN_LATER
     }
@@ -76,17 +78,23 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
     @Override
     public ObservationMethod<State> observe(ModuleCall<AnsibleGetUrlArguments> call) {
         AnsibleGetUrlArguments args = call.args();
+        if (call.done().filter(done -> done.fields().containsKey("failed")).isPresent()) {
+            return new ObservationMethod.Direct<>(host -> new State(inspectDone(host, call), Content.REFUSED));
+        }
         Optional<String> downloaded = doneText(call, "sha256");
         if (downloaded.isPresent()) {
-            return new ObservationMethod.Direct<>(host -> compare(
-                    host,
-                    DownloadTarget.inspect(host, doneText(call, "dest").orElseThrow(), args.permissions()),
-                    downloaded.get()));
+            return new ObservationMethod.Direct<>(host -> compare(host, inspectDone(host, call), downloaded.get()));
         }
         return ExpandedPath.observe(List.of(args.dest()), call.texts("environment", args.environment()), paths -> {
             HostPath dest = paths.getFirst().location();
             return new ObservationMethod.Direct<>(host -> inspect(host, call, dest));
         });
+    }
+
+    private static DownloadTarget inspectDone(HostAccess host, ModuleCall<AnsibleGetUrlArguments> call)
+            throws Failure, InterruptedException {
+        return DownloadTarget.inspect(
+                host, doneText(call, "dest").orElseThrow(), call.args().permissions());
     }
 
     private static State inspect(HostAccess host, ModuleCall<AnsibleGetUrlArguments> call, HostPath dest)
@@ -166,7 +174,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
     public State predict(State observed, ModuleCall<AnsibleGetUrlArguments> call, List<Act> earlier) {
         DownloadTarget before = observed.target();
         DownloadTarget target = before.after(earlier);
-        if (observed.content() == Content.NO_DIRECTORY) {
+        if (observed.content() == Content.NO_DIRECTORY || observed.content() == Content.REFUSED) {
             return observed;
         }
         if (target.state().at() instanceof PathEntry.Absent) {
@@ -181,7 +189,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
     @Override
     public Change<State> diff(State state, ModuleCall<AnsibleGetUrlArguments> call) {
         return switch (state.content()) {
-            case NOT_MODIFIED -> new Change.None<>();
+            case NOT_MODIFIED, REFUSED -> new Change.None<>();
             case KNOWN_LATER ->
                 FileOwnership.unpredictable(state.target().file()).blocked();
             case NO_DIRECTORY ->
@@ -218,7 +226,20 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
         ResultBuilder done = new ResultBuilder()
                 .put("dest", act.subject())
                 .put("checksum_dest", previous.isEmpty() ? new Value.Nothing() : new Value.Text(previous.getFirst()));
-        DownloadScripts.run(host, act).ifPresent(sha256 -> done.put("sha256", sha256));
+        try {
+            DownloadScripts.run(host, act).ifPresent(sha256 -> done.put("sha256", sha256));
+        } catch (Failure failure) {
+            if (failure.reason() != DownloadScripts.Reason.HTTP_ERROR) {
+                throw failure;
+            }
+            // Roles decide by `status_code` whether a missing file matters, so this is a result and not a failure.
+            Download download = call.args().download(call.secret());
+            int status = DownloadProbe.errorStatus(host, download).orElseThrow(() -> failure);
+            done.put("failed", true)
+                    .put("changed", false)
+                    .put("status_code", status)
+                    .put("msg", "Request failed: " + download.describe() + " returned status " + status);
+        }
         return done.fields();
     }
 
@@ -238,6 +259,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
         switch (state.content()) {
             case NOT_MODIFIED ->
                 result.put("status_code", DownloadProbe.NOT_MODIFIED).put("msg", "HTTP Error 304: Not Modified");
+            case REFUSED -> call.done().orElseThrow().fields().forEach(result::put);
             case MATCHES_CHECKSUM ->
                 result.put("msg", "file already exists")
                         .put("checksum_src", new Value.Nothing())

@@ -33,8 +33,24 @@ record DownloadProbe(int status, String name, String sha256) {
     /** Sends the request; with {@code unlessOlderThan}, only a newer file is transferred. */
     static DownloadProbe of(HostAccess host, Download download, Optional<HostPath> unlessOlderThan)
             throws Failure, InterruptedException {
-        Value file = new Value.Text(unlessOlderThan.map(HostPath::text).orElse(""));
-        return read(download, host.run(download.script(SCRIPT, List.of(file)).withImpact(Script.Impact.NONE)));
+        return read(
+                download,
+                request(host, download, unlessOlderThan.map(HostPath::text).orElse("")));
+    }
+
+    /** Sends the request and returns its status if that is an HTTP error. */
+    static Optional<Integer> errorStatus(HostAccess host, Download download) throws Failure, InterruptedException {
+        return request(host, download, "").lines().stream()
+                .map(line -> STATUS.matcher(line.strip()))
+                .filter(Matcher::matches)
+                .map(line -> Integer.parseInt(line.group(1)))
+                .reduce((_, last) -> last)
+                .filter(status -> status >= 400);
+    }
+
+    private static ScriptResult request(HostAccess host, Download download, String file)
+            throws Failure, InterruptedException {
+        return host.run(download.script(SCRIPT, List.of(new Value.Text(file))).withImpact(Script.Impact.NONE));
     }
 
     static DownloadProbe read(Download download, ScriptResult reply) throws Failure {

@@ -13,9 +13,18 @@ import dev.rappel.modules.file.path.PathChangeSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Scripts that download a file or verify an existing one. */
 final class DownloadScripts {
+    /** The exit statuses of wget and curl after an error response. */
+    private static final Set<Integer> HTTP_ERROR_STATUSES = Set.of(8, 22);
+
+    /** Why a download failed. */
+    enum Reason implements Failure.Reason {
+        HTTP_ERROR
+    }
+
     private DownloadScripts() {}
 
     /**
@@ -148,7 +157,8 @@ final class DownloadScripts {
         for (Step step : act.steps()) {
             ScriptResult result = StepRunner.run(host, step);
             if (!result.ok()) {
-                throw StepRunner.failure(act.subject() + " was not changed", result);
+                Failure failure = StepRunner.failure(act.subject() + " was not changed", result);
+                throw HTTP_ERROR_STATUSES.contains(result.status()) ? failure.reason(Reason.HTTP_ERROR) : failure;
             }
             if (!result.out().isBlank()) {
                 sha256 = Optional.of(result.out().strip());

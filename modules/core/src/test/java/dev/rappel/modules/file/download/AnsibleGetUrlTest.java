@@ -105,6 +105,14 @@ class AnsibleGetUrlTest {
     }
 
     @Test
+    void reports_the_status_of_a_missing_file() throws Exception {
+        var result = Rounds.run(host, module, call(server.serve("/f", 404, "", Map.of()), file, ""))
+                .result();
+        assertThat(JsonValues.write(result)).contains("\"failed\":true", "\"status_code\":404", "\"changed\":false");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void copies_a_file_url() throws Exception {
         var call = call(
                 Files.writeString(directory.resolve("a b"), "local").toUri().toString(), file, "");
