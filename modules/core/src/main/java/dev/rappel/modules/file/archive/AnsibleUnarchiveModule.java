@@ -218,6 +218,10 @@ public final class AnsibleUnarchiveModule implements Module<AnsibleUnarchiveArgu
                 ? state.describe(name) + ", "
                         + state.ownership().describe(permissions.owner(), permissions.group(), args.extraOpts())
                 : "sets the permissions of %d entries from %s".formatted(changed.size(), name);
+        description += permissions.mode().map(mode -> ", " + mode).orElse("");
+        if (compared.comparison().changesDest()) {
+            description += "\nalso changes the permissions of " + args.dest() + " itself";
+        }
         List<Step> steps = new ArrayList<>(extracts ? extraction(compared) : List.of());
         String owner = permissions.owner().orElse("")
                 + permissions.group().map(group -> ":" + group).orElse("");
@@ -225,12 +229,7 @@ public final class AnsibleUnarchiveModule implements Module<AnsibleUnarchiveArgu
             List<String> targets = extracts ? compared.comparison().targets() : changed;
             steps.add(setPermissions(compared, owner, permissions.chmodArgument(), targets));
         }
-        Act act = Act.quiet(
-                        Act.Kind.CHANGE,
-                        args.dest(),
-                        description
-                                + permissions.mode().map(mode -> ", " + mode).orElse(""),
-                        steps.toArray(Step[]::new))
+        Act act = Act.quiet(Act.Kind.CHANGE, args.dest(), description, steps.toArray(Step[]::new))
                 .withEffects(List.of(
                         new FileEffect.Unpacked(state.directory().orElseThrow(), Set.copyOf(changed)),
                         new Listed(args.listFiles() ? compared.files() : new Value.Nothing())));
@@ -318,7 +317,9 @@ public final class AnsibleUnarchiveModule implements Module<AnsibleUnarchiveArgu
             UnpackedState.Present found = compared.comparison().find(name).orElseThrow();
             Permissions old =
                     new Permissions(found.uid() + ":" + found.gid(), PathChangeSteps.octal(found.mode() & 07777));
-            groups.computeIfAbsent(old, _ -> new ArrayList<>()).add(name);
+            if (compared.comparison().mayChange(found)) {
+                groups.computeIfAbsent(old, _ -> new ArrayList<>()).add(name);
+            }
         }
         return groups.entrySet().stream()
                 .map(group -> setPermissions(

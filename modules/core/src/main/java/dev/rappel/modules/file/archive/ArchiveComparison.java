@@ -55,7 +55,7 @@ record ArchiveComparison(
 
     private boolean hasArchivedOwner(ArchiveListing.Entry entry, UnpackedState.Present found) {
         String[] ids = identities.getOrDefault("ids:" + entry.ids(), "").split(" ", -1);
-        return !"0".equals(identities.get("uid"))
+        return !isRoot()
                 || ids.length != 2
                 || ((permissions.owner().isPresent() || ids[0].equals(found.uid()))
                         && (permissions.group().isPresent() || ids[1].equals(found.gid())));
@@ -89,6 +89,25 @@ record ArchiveComparison(
     private boolean hasPermissions(UnpackedState.Present found) {
         int bits = found.mode() & 07777;
         return found.owned() && (found.target().isPresent() || permissions.modeFor(bits, found.isDirectory()) == bits);
+    }
+
+    /** Whether the task's user may change an entry's permissions. */
+    boolean mayChange(UnpackedState.Present found) {
+        return isRoot() || found.uid().equals(identities.get("uid"));
+    }
+
+    private boolean isRoot() {
+        return "0".equals(identities.get("uid"));
+    }
+
+    /** Whether the destination directory itself gets other permissions, from the task or from the archive's root entry. */
+    boolean changesDest() {
+        return wrongPermissions().contains(DEST)
+                || state.archive().members().stream()
+                        .filter(member -> member.name().equals("./"))
+                        .anyMatch(root -> find(DEST)
+                                .filter(found -> !matches(root, found) || !hasArchivedOwner(root, found))
+                                .isPresent());
     }
 
     Optional<UnpackedState.Present> find(String name) {

@@ -22,6 +22,7 @@ import dev.rappel.modules.file.path.NewContent;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.net.UrlParts;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +84,8 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
         }
         Optional<String> downloaded = doneText(call, "sha256");
         if (downloaded.isPresent()) {
-            return new ObservationMethod.Direct<>(host -> compare(host, inspectDone(host, call), downloaded.get()));
+            return new ObservationMethod.Direct<>(
+                    host -> compare(host, inspectDone(host, call), downloaded.get(), args.deadline()));
         }
         return ExpandedPath.observe(List.of(args.dest()), call.texts("environment", args.environment()), paths -> {
             HostPath dest = paths.getFirst().location();
@@ -106,7 +108,9 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
         if (entry instanceof PathEntry.Directory || (entry instanceof PathEntry.Link && isDirectory(host, dest))) {
             DownloadProbe response = DownloadProbe.of(host, download, Optional.empty());
             State named = verify(host, args, download, dest.in(response.name()));
-            return download.checksum().isPresent() ? named : compare(host, named.target(), response.sha256());
+            return download.checksum().isPresent()
+                    ? named
+                    : compare(host, named.target(), response.sha256(), args.deadline());
         }
         if (args.dest().endsWith("/")) {
             return new State(state.target(), Content.NO_DIRECTORY);
@@ -118,7 +122,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
                 DownloadProbe.of(host, download, Optional.of(dest).filter(_ -> !args.force()));
         return response.status() == DownloadProbe.NOT_MODIFIED
                 ? new State(state.target(), Content.NOT_MODIFIED)
-                : compare(host, state.target(), response.sha256());
+                : compare(host, state.target(), response.sha256(), args.deadline());
     }
 
     private static boolean isDirectory(HostAccess host, HostPath path) throws Failure, InterruptedException {
@@ -140,12 +144,12 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
     }
 
     /** Compares a file with the SHA-256 of a response. */
-    private static State compare(HostAccess host, DownloadTarget target, String sha256)
+    private static State compare(HostAccess host, DownloadTarget target, String sha256, Duration deadline)
             throws Failure, InterruptedException {
         if (!target.sha256().equals(Optional.of(sha256))) {
             return new State(target, Content.OUTDATED);
         }
-        List<String> digests = digests(host, target.file());
+        List<String> digests = digests(host, target.file(), deadline);
         ResultBuilder fields = new ResultBuilder();
         if (digests.size() == 2) {
             fields.put("checksum_src", digests.get(0))
@@ -155,8 +159,10 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
         return new State(target, Content.MATCHES_RESPONSE, fields.fields());
     }
 
-    private static List<String> digests(HostAccess host, HostPath file) throws Failure, InterruptedException {
-        return host.run(ScriptFactory.reading(DIGESTS, file.text()))
+    private static List<String> digests(HostAccess host, HostPath file, Duration deadline)
+            throws Failure, InterruptedException {
+        return host.run(Script.of(DIGESTS, deadline, new Value.Text(file.text()))
+                        .withImpact(Script.Impact.NONE))
                 .out()
                 .lines()
                 .map(line -> line.split(" ", 2)[0])
@@ -222,7 +228,9 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<AnsibleGetUrlArguments> call, Act act)
             throws Failure, InterruptedException {
-        List<String> previous = act.kind() == Act.Kind.CREATE ? List.of() : digests(host, new HostPath(act.subject()));
+        List<String> previous = act.kind() == Act.Kind.CREATE
+                ? List.of()
+                : digests(host, new HostPath(act.subject()), call.args().deadline());
         ResultBuilder done = new ResultBuilder()
                 .put("dest", act.subject())
                 .put("checksum_dest", previous.isEmpty() ? new Value.Nothing() : new Value.Text(previous.getFirst()));

@@ -65,6 +65,7 @@ class AnsibleUnarchiveTest {
         var call = call("mode: '0750', extra_opts: [--strip-components=1]");
         var round = Rounds.run(host, module, call);
         assertThat(tree()).isEqualTo("o/bin/run=750 o/bin=750 o=750");
+        assertThat(round.acts().getFirst().description()).contains("/o itself");
         assertThat(Rounds.diff(host, module, call)).isInstanceOf(Change.None.class);
         Rounds.undo(host, round.undo());
         assertThat(tree()).isEqualTo("o=755");
