@@ -13,11 +13,12 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.SourceSpan;
-import dev.rappel.engine.text.SourceText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 final class PlanInputHashes {
     private final LocalFileDigestCache digests = new LocalFileDigestCache();
     private final SortedMap<String, String> hashes = new TreeMap<>();
+    private final Set<String> names = new HashSet<>();
 
     private PlanInputHashes() {}
 
@@ -41,7 +43,7 @@ final class PlanInputHashes {
                         .forEach(h -> files.add(play.names().vars(h)));
                 for (Task task : play.tasks()) {
                     files.add(task.span());
-                    task.vars().forEach(files::add);
+                    task.scope().files().forEach(files::add);
                 }
             }
         }
@@ -77,9 +79,14 @@ final class PlanInputHashes {
 
     /** Adds the file that a source span refers to. Ignores spans from the command line, which have no file. */
     private void add(SourceSpan span) {
-        SourceText source = span.source();
+        add(span.source().name());
+    }
+
+    private void add(String name) {
         try {
-            add(Path.of(source.name()));
+            if (names.add(name)) {
+                add(Path.of(name));
+            }
         } catch (InvalidPathException e) {
             // Not a valid path, so there is no file to hash.
             return;

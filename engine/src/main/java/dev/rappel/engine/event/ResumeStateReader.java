@@ -4,16 +4,20 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.FinishedChange;
 import dev.rappel.engine.plan.ModuleUse;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.plan.ResultJudge;
 import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Derives the {@link ResumeState} from a journal.
@@ -32,6 +36,8 @@ final class ResumeStateReader {
 
     /** The completed modifying acts of each unfinished change. */
     private final Map<Event.TaskPlace, List<Act>> ended = new HashMap<>();
+
+    private final Set<Event.TaskPlace> failedResults = new HashSet<>();
 
     private ResumeStateReader(Plan plan) {
         this.plan = plan;
@@ -75,7 +81,12 @@ final class ResumeStateReader {
                     finish(known.place(), Optional.empty(), known.result());
                 }
                 record(known.place(), known.result());
+                if (RegisteredResultBuilder.isTrue(known.result(), ResultJudge.FAILED)) {
+                    failedResults.add(known.place());
+                }
             }
+            // A command that has run to its end and failed the task must run again.
+            case Event.TaskFailed failed when failedResults.contains(failed.place()) -> forget(failed.place());
             // Later changes were made on top of what is rolled back, so they are needed again too.
             case Event.UndoStepStarted undo ->
                 finished.removeIf(change -> change.host().equals(undo.place().host())
@@ -85,10 +96,14 @@ final class ResumeStateReader {
         }
     }
 
-    private void start(Event.TaskPlace place, Act act) {
+    private void forget(Event.TaskPlace place) {
         finished.removeIf(change -> change.host().equals(place.host())
                 && compare(change, place) == 0
                 && change.title().equals(place.title()));
+    }
+
+    private void start(Event.TaskPlace place, Act act) {
+        forget(place);
         finished.replaceAll(change -> change.host().equals(place.host()) && compare(change, place) < 0
                 ? change.followedBy(act, place.play(), place.task(), place.iteration())
                 : change);

@@ -43,6 +43,9 @@ public final class RunState {
         /** The tasks whose changes have not been rolled back. */
         private final Set<Followed> changed = new HashSet<>();
 
+        /** The tasks that have reported a change, as opposed to having only started one. */
+        private final Set<Followed> reported = new HashSet<>();
+
         /** The number of completed iterations of each task that has not been rolled back. */
         private final Map<Followed, Integer> reached = new HashMap<>();
 
@@ -79,7 +82,10 @@ public final class RunState {
                 for (PlayPlan play : plays) {
                     for (TaskPlan task : play.tasks()) {
                         Followed change = new Followed(play.number(), task.number());
-                        task.changedEarlier().forEach(host -> of(host).changed.add(change));
+                        task.changedEarlier().forEach(host -> {
+                            of(host).changed.add(change);
+                            of(host).reported.add(change);
+                        });
                     }
                 }
             }
@@ -154,6 +160,11 @@ public final class RunState {
     private void end(TaskPlace place, TaskEnd end) {
         HostState host = of(place.host());
         host.ends.merge(end, 1, Integer::sum);
+        if (end == TaskEnd.CHANGED) {
+            host.reported.add(task(place));
+        } else if (end == TaskEnd.SAME && !host.reported.contains(task(place))) {
+            host.changed.remove(task(place)); // `changed_when` was false
+        }
         if (end != TaskEnd.FAILED) {
             Map<Integer, Act> acts = host.open.remove(place);
             if (acts != null) {
@@ -243,7 +254,11 @@ public final class RunState {
                             && host.reached.getOrDefault(own, 0)
                                     < hostPlan.iterations().size()) {
                         lines.add(hostPlan.host() + "  \"" + task.title() + "\"");
-                        changed.forEach(one -> changes.add(new EarlierChange(hostPlan.host(), one.play(), one.task())));
+                        changed.forEach(one -> changes.add(new EarlierChange(
+                                hostPlan.host(),
+                                one.play(),
+                                one.task(),
+                                plays.get(one.play()).tasks().get(one.task()).title())));
                     }
                 }
             }

@@ -89,7 +89,7 @@ final class ExpressionReader {
         if (!fits(expected, ast.getResultType())) {
             return refused(wrongResult(ast.getResultType()));
         }
-        return Optional.of(new Expression(
+        return Optional.of(new CelExpression(
                 layout,
                 expected,
                 names.used(),

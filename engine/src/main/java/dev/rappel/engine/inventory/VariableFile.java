@@ -69,7 +69,8 @@ public final class VariableFile {
     }
 
     /** Converts the entries of a mapping to variables, and reports names that are not strings. */
-    static List<InventoryVariable> variables(YamlNode.Mapping mapping, DiagnosticCollector problems) {
+    /** Returns the variables of a mapping. */
+    public static List<InventoryVariable> variables(YamlNode.Mapping mapping, DiagnosticCollector problems) {
         List<InventoryVariable> variables = new ArrayList<>();
         for (YamlNode.Entry entry : mapping.entries()) {
             if (!InventoryYamlParser.isText(entry.key(), "a variable", problems)) {
@@ -82,7 +83,8 @@ public final class VariableFile {
                     name,
                     SecretConnectionVariables.guard(
                             name, VaultDetector.guard(entry.key().span(), InventoryYamlParser.value(entry.value()))),
-                    entry.key().span()));
+                    entry.key().span(),
+                    Optional.of(entry.value())));
         }
         return variables;
     }

@@ -1,6 +1,5 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
@@ -16,20 +15,31 @@ import java.util.Set;
 final class AssignedVariables {
     private final Map<String, Set<String>> hosts = new HashMap<>();
 
+    /** The variables that a task sets on its delegate, which may be any host. */
+    private final Set<String> delegated = new HashSet<>();
+
     /** Adds the variables that a play's tasks set. */
     void addPlay(Play play) {
         for (Task task : play.tasks()) {
-            Set<String> names = new HashSet<>(RegisteredResultBuilder.setBy(task));
+            Set<String> names = new HashSet<>(task.assignedNames());
             task.register().ifPresent(names::add);
-            task.module().facts().stream().map(DeclaredOutput::name).forEach(names::add);
+            task.includes().forEach(include -> include.notification().ifPresent(n -> names.add(n.variable())));
             names.forEach(n -> hosts.computeIfAbsent(n, _ -> new HashSet<>()).addAll(play.hosts()));
+            if (task.results().delegateFacts()) {
+                delegated.addAll(task.assignedNames());
+            }
         }
     }
 
     /** Returns a host's bindings before the run, in which all assigned variables are unknown. */
     NameBindings on(String host) {
-        return name -> hosts.getOrDefault(name, Set.of()).contains(host)
-                ? new NameBindings.Unknown()
-                : new NameBindings.Absent();
+        return asked -> {
+            NameBindings.Qualified name = NameBindings.Qualified.parse(asked);
+            return delegated.contains(name.name())
+                            || hosts.getOrDefault(name.name(), Set.of())
+                                    .contains(name.host().orElse(host))
+                    ? new NameBindings.Unknown()
+                    : new NameBindings.Absent();
+        };
     }
 }

@@ -97,10 +97,12 @@ final class CallBuilder<A extends Record> {
         ArgumentTextKind meaning = declared.map(DeclaredArgument::meaning).orElse(ArgumentTextKind.VALUE);
         switch (meaning) {
             case VALUE ->
-                value(input).ifPresent(v -> {
-                    registerSecrets(input, v);
-                    put(name, declared.isPresent(), v);
-                });
+                value(input)
+                        .filter(v -> declared.isEmpty() || !isOmitted(input, v))
+                        .ifPresent(v -> {
+                            registerSecrets(input, v);
+                            put(name, declared.isPresent(), v);
+                        });
             case CONDITION -> conditions(name, input);
             case EXPRESSION ->
                 value(input).ifPresent(v -> {
@@ -115,6 +117,10 @@ final class CallBuilder<A extends Record> {
                     given.put(name, new Value.Text(written(input)));
                 });
         }
+    }
+
+    private static boolean isOmitted(TemplatedValue input, Value value) {
+        return input instanceof TemplatedValue.Computed && value instanceof Value.Nothing;
     }
 
     private void put(String name, boolean declared, Value value) {
@@ -141,6 +147,7 @@ final class CallBuilder<A extends Record> {
                 inputs.forEach(
                         (name, one) -> Optional.ofNullable(fields.get(name)).ifPresent(v -> registerSecrets(one, v)));
             case TemplatedValue.Filled filled when !(filled.wanted() instanceof ValueType.Secret) -> {}
+            case TemplatedValue.Computed computed when !(computed.wanted() instanceof ValueType.Secret) -> {}
             case TemplatedValue.TemplateFile _ -> {}
             default -> SecretTexts.maskSecrets(value, secrets::add);
         }

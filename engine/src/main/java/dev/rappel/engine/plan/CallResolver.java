@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Resolves tasks into module calls without contacting any host. Thread-safe. */
@@ -140,7 +141,7 @@ public final class CallResolver {
             for (Task task : play.tasks()) {
                 if (task.delegateTo().isEmpty()
                         && ServiceClient.isIn(task.module().schema().record())) {
-                    NameBindings names = play.names().bindings(host, task.vars(), nothing, secrets::add);
+                    NameBindings names = task.scope().bindings(host, nothing, secrets::add);
                     arguments(task.module(), task, names)
                             .arguments(task.span())
                             .flatMap(ServiceClient::in)
@@ -153,7 +154,7 @@ public final class CallResolver {
     }
 
     /** Whether a task changed a host in the run being resumed. */
-    boolean isChangedEarlier(Task task, String host) {
+    public boolean isChangedEarlier(Task task, String host) {
         return changedEarlier.getOrDefault(task, Set.of()).contains(host);
     }
 
@@ -181,7 +182,7 @@ public final class CallResolver {
      * for which the task has not run yet take precedence, followed by the host that ran it.
      */
     public Host runOnceHost(Play play, Task task, List<Host> batch, LearnedValues values) {
-        Host first = IncludeConditionEvaluator.runOnceHost(play, task, batch, values);
+        Host first = IncludeConditionEvaluator.runOnceHost(task, batch, values);
         List<String> executors = resumed.runOnceExecutors(play, task, first.name());
         if (executors.isEmpty()) {
             return first;
@@ -195,19 +196,29 @@ public final class CallResolver {
                         .filter(host -> executors.contains(host.name()))
                         .findFirst()
                         .orElse(first)
-                : IncludeConditionEvaluator.runOnceHost(play, task, pending, values);
+                : IncludeConditionEvaluator.runOnceHost(task, pending, values);
     }
 
-    /** One iteration of a task on a host. */
-    @FunctionalInterface
-    public interface Iteration {
+    /**
+     * One iteration of a task on a host.
+     *
+     * @param loopVariables adds the iteration's loop variables to the values set by earlier tasks
+     */
+    public record Iteration(
+            UnaryOperator<NameBindings> loopVariables, Function<NameBindings, CallResolution> resolver) {
+
         /**
-         * Resolves the iteration. Call this when it starts, because earlier iterations may set
-         * variables.
+         * Resolves the iteration. Call this when it starts, because earlier iterations may set variables.
          *
          * @param learned the values set on the host by earlier tasks and iterations
          */
-        CallResolution prepare(NameBindings learned);
+        public CallResolution prepare(NameBindings learned) {
+            return resolver.apply(bind(learned));
+        }
+
+        public NameBindings bind(NameBindings learned) {
+            return loopVariables.apply(learned);
+        }
     }
 
     /**
@@ -217,15 +228,17 @@ public final class CallResolver {
      */
     public List<Iteration> iterations(Play play, Task task, Host host, NameBindings learned) {
         Function<NameBindings, TaskEvaluation> with = now -> new TaskEvaluation(play, task, host, now);
-        Function<CallResolution, List<Iteration>> unlessSkipped = reason ->
-                List.of(now -> with.apply(now).withUnknownItem().skipped().orElse(reason));
+        Function<CallResolution, List<Iteration>> unlessSkipped = reason -> List.of(new Iteration(
+                now -> with.apply(now).withUnknownItem().learned(),
+                now -> with.apply(now).skipped().orElse(reason)));
         return switch (with.apply(learned).loop().orElse(null)) {
-            case null -> List.of(now -> resolve(play, task, host, 0, now));
+            case null -> List.of(new Iteration(UnaryOperator.identity(), now -> resolve(play, task, host, 0, now)));
             case EvaluationResult.Known(Value value) -> {
-                List<Value> items = TaskEvaluation.elements(value);
-                yield IntStream.range(0, items.size())
-                        .<Iteration>mapToObj(
-                                i -> now -> resolve(play, task, host, i, now.with(TaskEvaluation.ITEM, items.get(i))))
+                Value.ListValue items = new Value.ListValue(TaskEvaluation.elements(value));
+                yield IntStream.range(0, items.items().size())
+                        .mapToObj(i -> new Iteration(
+                                now -> TaskEvaluation.withItem(now, items, i),
+                                now -> resolve(play, task, host, i, now)))
                         .toList();
             }
             case EvaluationResult.Unknown(var names) -> unlessSkipped.apply(new CallResolution.Later(names));
@@ -243,18 +256,24 @@ public final class CallResolver {
             case EvaluationResult.Known(Value.Scalar scalar) -> scalar.written();
             case EvaluationResult.Known(Value.Secret _) -> Value.Secret.MASK;
             default ->
-                name instanceof TemplatedValue.Filled filled
-                        ? filled.template().text()
-                        : task.module().name();
+                switch (name) {
+                    case TemplatedValue.Filled filled -> filled.template().text();
+                    case TemplatedValue.Computed computed ->
+                        computed.expression().text();
+                    default -> task.module().name();
+                };
         };
     }
 
     private CallResolution resolve(Play play, Task task, Host host, int iteration, NameBindings learned) {
-        NameBindings names = play.names().bindings(host, task.vars(), learned, secrets::add);
-        Optional<CallResolution> blocker = IncludeConditionEvaluator.firstUnmet(play, task, host, learned)
+        NameBindings names = task.scope().bindings(host, learned, secrets::add);
+        Optional<CallResolution> blocker = IncludeConditionEvaluator.firstUnmet(task, host, learned)
                 .or(() -> ConditionEvaluator.firstUnmet(task.when(), names));
         if (blocker.isPresent()) {
-            return blocker.get();
+            // A later condition that is false settles what an unknown one leaves open.
+            return blocker.filter(CallResolution.Later.class::isInstance)
+                    .flatMap(_ -> new TaskEvaluation(play, task, host, learned).skipped())
+                    .orElse(blocker.get());
         }
         CallResolution own = resolveResuming(play, task, host, iteration, learned, names);
         if (isFinished(own)) {
@@ -269,7 +288,7 @@ public final class CallResolver {
                         executor,
                         iteration,
                         learned,
-                        play.names().bindings(executor, task.vars(), learned, secrets::add)))
+                        task.scope().bindings(executor, learned, secrets::add)))
                 .filter(CallResolver::isFinished)
                 .findFirst()
                 .orElse(own);
@@ -318,6 +337,16 @@ public final class CallResolver {
                 }
             }
         }
+        switch (task.become()
+                .user()
+                .map(user -> TemplatedValueEvaluator.evaluate(user, names))
+                .orElse(null)) {
+            case EvaluationResult.Unknown(var additional) -> unknown.addAll(additional);
+            case EvaluationResult.Failed(var diagnostic) -> {
+                return new CallResolution.Invalid(diagnostic);
+            }
+            case null, default -> {}
+        }
         RunAs privileges = privileges(task.become(), on, names);
         if (builder.error().isPresent()) {
             return new CallResolution.Invalid(builder.error().get());
@@ -339,7 +368,7 @@ public final class CallResolver {
                         ? Optional.empty()
                         : play.names()
                                 .host(other)
-                                .map(h -> play.names().bindings(h, task.vars(), learned, secrets::add))
+                                .map(h -> task.scope().bindings(h, learned, secrets::add))
                                 .flatMap(own -> arguments(spec, task, own).arguments(task.span())));
     }
 
@@ -357,8 +386,12 @@ public final class CallResolver {
         Set<RunAs> all = new LinkedHashSet<>();
         for (Task task : play.tasks()) {
             if (task.conditions().isEmpty() && task.delegateTo().isEmpty() && !task.runOnce()) {
-                NameBindings names = play.names().bindings(host, task.vars(), _ -> new NameBindings.Unknown());
-                all.add(privileges(task.become(), host.name(), names));
+                NameBindings names = task.scope().bindings(host, _ -> new NameBindings.Unknown());
+                if (task.become().user().stream()
+                        .allMatch(user ->
+                                TemplatedValueEvaluator.evaluate(user, names) instanceof EvaluationResult.Known)) {
+                    all.add(privileges(task.become(), host.name(), names));
+                }
             }
         }
         return all;
@@ -367,10 +400,11 @@ public final class CallResolver {
     /** Returns root if any task of the play runs as root on the host, and otherwise the login user. */
     public RunAs elevatedPrivileges(Play play, Host host) {
         RunAs root = RunAs.of(ROOT);
-        NameBindings names = play.names().bindings(host, List.of(), _ -> new NameBindings.Unknown());
+        NameBindings unknown = _ -> new NameBindings.Unknown();
         return play.tasks().stream()
-                        .anyMatch(task ->
-                                privileges(task.become(), host.name(), names).equals(root))
+                        .anyMatch(task -> privileges(
+                                        task.become(), host.name(), task.scope().bindings(host, unknown))
+                                .equals(root))
                 ? root
                 : RunAs.LOGIN;
     }
@@ -383,12 +417,13 @@ public final class CallResolver {
         if (!wanted) {
             return RunAs.LOGIN;
         }
-        Optional<String> user = become.user()
-                .map(u -> TemplatedValueEvaluator.evaluate(u, names))
-                .flatMap(o -> o instanceof EvaluationResult.Known(Value.Scalar scalar)
-                        ? Optional.of(scalar.written())
-                        : Optional.empty());
-        return RunAs.of(
-                user.or(() -> connection.map(ConnectionSettings::becomeUser)).orElse(ROOT));
+        return switch (become.user()
+                .map(user -> TemplatedValueEvaluator.evaluate(user, names))
+                .orElse(null)) {
+            case EvaluationResult.Known(Value.Scalar user) -> RunAs.of(user.written());
+            case EvaluationResult.Known(Value.Nothing _) -> RunAs.LOGIN;
+            case null, default ->
+                RunAs.of(connection.map(ConnectionSettings::becomeUser).orElse(ROOT));
+        };
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Evaluates the conditions of included task files per host. A condition is evaluated at the file's
@@ -29,19 +30,21 @@ public final class IncludeConditionEvaluator {
         NameBindings seen = values.bindings(host.name());
         for (ConditionalInclude include : play.tasks().get(task).includes()) {
             if (!enclosing.contains(include.id())) {
-                decide(play, include, host, values);
+                decide(include, host, values);
             }
-            if (firstUnmet(play, include, host, seen).isPresent()) {
+            if (firstUnmet(include, host, seen).isPresent()) {
                 // Includes nested in a skipped file are not evaluated.
                 return;
             }
         }
     }
 
-    private static void decide(Play play, ConditionalInclude include, Host host, LearnedValues values) {
+    private static void decide(ConditionalInclude include, Host host, LearnedValues values) {
         TrackedNameBindings earlier = new TrackedNameBindings(values.bindings(host.name()));
-        Optional<CallResolution> blocker = evaluate(play, include, host, earlier);
-        if (!earlier.used()) {
+        Optional<CallResolution> blocker = evaluate(include, host, earlier);
+        include.notification()
+                .ifPresent(notification -> values.put(host.name(), notification.variable(), new Value.Bool(false)));
+        if (!earlier.used() && include.notification().isEmpty()) {
             // The condition uses no task results, so it need not be stored.
             return;
         }
@@ -58,37 +61,39 @@ public final class IncludeConditionEvaluator {
         }
     }
 
-    private static Optional<CallResolution> evaluate(
-            Play play, ConditionalInclude include, Host host, NameBindings seen) {
-        return ConditionEvaluator.firstUnmet(include.when(), play.names().bindings(host, include.vars(), seen));
+    private static Optional<CallResolution> evaluate(ConditionalInclude include, Host host, NameBindings seen) {
+        return ConditionEvaluator.firstUnmet(include.when(), include.scope().bindings(host, seen));
     }
 
     /**
      * Returns the reason why an enclosing include prevents the task from running on the host, or empty if the task
      * may run.
      */
-    static Optional<CallResolution> firstUnmet(Play play, Task task, Host host, NameBindings seen) {
-        return task.includes().stream()
-                .flatMap(include -> firstUnmet(play, include, host, seen).stream())
-                .findFirst();
+    static Optional<CallResolution> firstUnmet(Task task, Host host, NameBindings seen) {
+        return unmet(task, host, seen).findFirst();
+    }
+
+    /** Lazily evaluates every enclosing include, and returns the outcomes of those that are not true. */
+    static Stream<CallResolution> unmet(Task task, Host host, NameBindings seen) {
+        return task.includes().stream().flatMap(include -> firstUnmet(include, host, seen).stream());
     }
 
     /**
      * Selects the host for a {@code run_once} task. This is the first host on which the enclosing includes are not
      * skipped, or the first host if they are skipped everywhere.
      */
-    public static Host runOnceHost(Play play, Task task, List<Host> hosts, LearnedValues values) {
+    public static Host runOnceHost(Task task, List<Host> hosts, LearnedValues values) {
         if (task.includes().isEmpty()) {
             return hosts.getFirst();
         }
         return hosts.stream()
-                .filter(host -> !isSkipped(play, task, host, values.bindings(host.name())))
+                .filter(host -> !isSkipped(task, host, values.bindings(host.name())))
                 .findFirst()
                 .orElseGet(hosts::getFirst);
     }
 
-    private static boolean isSkipped(Play play, Task task, Host host, NameBindings seen) {
-        return firstUnmet(play, task, host, seen)
+    private static boolean isSkipped(Task task, Host host, NameBindings seen) {
+        return firstUnmet(task, host, seen)
                 .filter(CallResolution.Skipped.class::isInstance)
                 .isPresent();
     }
@@ -97,20 +102,20 @@ public final class IncludeConditionEvaluator {
      * Whether the task's {@code register} variable keeps its existing value: a skipped include must
      * not overwrite variables.
      */
-    static boolean keepsRegistered(Play play, Task task, Host host, NameBindings seen) {
+    static boolean keepsRegistered(Task task, Host host, NameBindings seen) {
         return task.register()
-                        .filter(n -> !(seen.find(n) instanceof NameBindings.Absent))
+                        .filter(n -> !task.results().format().registersInSkippedInclude()
+                                || !(seen.find(n) instanceof NameBindings.Absent))
                         .isPresent()
-                && isSkipped(play, task, host, seen);
+                && isSkipped(task, host, seen);
     }
 
-    private static Optional<CallResolution> firstUnmet(
-            Play play, ConditionalInclude include, Host host, NameBindings seen) {
+    private static Optional<CallResolution> firstUnmet(ConditionalInclude include, Host host, NameBindings seen) {
         return switch (seen.find(include.id())) {
             case NameBindings.Known(Value.Bool(boolean truth, String condition)) ->
                 truth ? Optional.empty() : Optional.of(new CallResolution.Skipped(condition));
             case NameBindings.Unknown _ -> Optional.of(new CallResolution.Later(unknown(include, seen)));
-            default -> evaluate(play, include, host, seen);
+            default -> evaluate(include, host, seen);
         };
     }
 

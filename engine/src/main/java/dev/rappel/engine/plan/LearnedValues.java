@@ -22,7 +22,10 @@ public final class LearnedValues {
     /** Returns a live view of a host's values. */
     public NameBindings bindings(String host) {
         Map<String, NameBindings.Bound> known = of(host);
-        return name -> known.getOrDefault(name, new NameBindings.Absent());
+        return asked -> {
+            NameBindings.Qualified name = NameBindings.Qualified.parse(asked);
+            return name.host().map(this::of).orElse(known).getOrDefault(name.name(), new NameBindings.Absent());
+        };
     }
 
     public void put(String host, String name, Value value) {

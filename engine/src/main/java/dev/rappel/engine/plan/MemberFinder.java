@@ -1,6 +1,5 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
@@ -11,6 +10,7 @@ import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.NameBindings;
@@ -39,7 +39,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
             List<Disruption.Target> targets, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
         GuardSettings settings =
-                new Settings(task.vars(), name -> Optional.of(ready.call().on(name)));
+                new Settings(task.scope(), name -> Optional.of(ready.call().on(name)));
         if (!targets.isEmpty()) {
             for (ServiceGuard guard : calls.modules().guards()) {
                 guard.requireDataSurvives(host, targets, settings);
@@ -58,7 +58,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 List.of(new Disruption.WholeHost()),
                 host,
                 privileges,
-                new Settings(List.of(), _ -> Optional.empty()));
+                new Settings(play.names().scopeWith(List.of()), _ -> Optional.empty()));
     }
 
     /** Refuses an act that interrupts these members at a time that the guards cannot control. */
@@ -109,11 +109,11 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     }
 
     private final class Settings implements GuardSettings {
-        private final List<VariableLayers.Layer> taskVariables;
+        private final TaskScope scope;
         private final Function<String, Optional<Record>> arguments;
 
-        Settings(List<VariableLayers.Layer> taskVariables, Function<String, Optional<Record>> arguments) {
-            this.taskVariables = taskVariables;
+        Settings(TaskScope scope, Function<String, Optional<Record>> arguments) {
+            this.scope = scope;
             this.arguments = arguments;
         }
 
@@ -124,12 +124,8 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
 
         @Override
         public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
-            NameBindings names = play.names()
-                    .bindings(
-                            play.names().host(host).orElseThrow(),
-                            taskVariables,
-                            values.bindings(host),
-                            calls.secrets()::add);
+            NameBindings names =
+                    scope.bindings(play.names().host(host).orElseThrow(), values.bindings(host), calls.secrets()::add);
             RecordSchema<R> schema = RecordSchema.of(type);
             SequencedMap<String, Value> given = new LinkedHashMap<>();
             List<String> variables = new ArrayList<>();

@@ -83,7 +83,7 @@ public final class MissingLocalFileCheck {
     }
 
     private void file(Play play, Task task, Host host, TemplatedValue.Filled path) {
-        NameBindings names = play.names().bindings(host, task.vars(), assigned.on(host.name()));
+        NameBindings names = task.scope().bindings(host, assigned.on(host.name()));
         if (task.conditions().stream().allMatch(condition -> holds(condition, names))
                 && TemplatedValueEvaluator.evaluate(path, names) instanceof EvaluationResult.Known(Value.Scalar value)
                 && isMissing(value.written(), path)) {

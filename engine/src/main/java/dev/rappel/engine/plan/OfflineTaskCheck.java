@@ -113,7 +113,7 @@ public final class OfflineTaskCheck {
     }
 
     private Diagnostic on(Play play, Task task, Host host, Diagnostic invalid) {
-        NameBindings names = play.names().bindings(host, task.vars(), assigned.on(host.name()));
+        NameBindings names = task.scope().bindings(host, assigned.on(host.name()));
         Set<String> used = new TreeSet<>();
         task.conditions().forEach(condition -> used.addAll(condition.names()));
         task.arguments().values().stream()

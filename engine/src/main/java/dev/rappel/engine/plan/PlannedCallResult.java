@@ -6,6 +6,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.HashMap;
@@ -21,22 +22,25 @@ import java.util.function.BooleanSupplier;
  * @param outcome the predicted outcome
  * @param result the value for {@code register}; empty if not known yet
  * @param facts the facts that the call sets; empty if their values are unknown until it has run
+ * @param changed whether the call reports a change; empty if not known yet
  * @param printsMessage whether the call prints a message from the playbook's author
  */
 record PlannedCallResult(
         PlannedOutcome outcome,
         Optional<Value.MapValue> result,
         Optional<Map<String, Value>> facts,
+        Optional<Boolean> changed,
         boolean printsMessage) {
     private static final String EARLIER = "earlier tasks";
 
     /** A call whose outcome cannot be known yet. */
     static PlannedCallResult later(String because) {
-        return new PlannedCallResult(new PlannedOutcome.Later(because), Optional.empty(), Optional.empty(), false);
+        return new PlannedCallResult(
+                new PlannedOutcome.Later(because), Optional.empty(), Optional.empty(), Optional.empty(), false);
     }
 
     static PlannedCallResult of(PlannedOutcome outcome) {
-        return new PlannedCallResult(outcome, Optional.empty(), Optional.of(Map.of()), false);
+        return new PlannedCallResult(outcome, Optional.empty(), Optional.of(Map.of()), Optional.of(false), false);
     }
 
     /** A call that is skipped because of a condition. */
@@ -45,6 +49,7 @@ record PlannedCallResult(
                 new PlannedOutcome.Skipped(condition),
                 Optional.of(RegisteredResultBuilder.skipped()),
                 Optional.of(Map.of()),
+                Optional.of(false),
                 false);
     }
 
@@ -75,7 +80,7 @@ record PlannedCallResult(
      */
     static <A extends Record, S> PlannedCallResult plan(
             CallResolution.Ready<A, S> ready,
-            TaskEvaluation task,
+            ResultJudge judge,
             HostObserver.Host host,
             Before before,
             boolean elsewhere)
@@ -90,7 +95,7 @@ record PlannedCallResult(
                     before.preceding(),
                     call -> module.predict(HostObserver.at(host, module.observe(call)), call, here));
             if (recalled.isPresent() && !(changed && module.seesAnything(ready.call()))) {
-                return same(module, recalled.get().state(), recalled.get().ready(), task, before.changes());
+                return same(module, recalled.get().state(), recalled.get().ready(), judge, before.changes());
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), here);
@@ -106,16 +111,18 @@ record PlannedCallResult(
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
-            return before.changes() ? later(EARLIER) : of(blocked(failure));
+            return before.changes() ? later(EARLIER) : failed(blocked(failure), judge);
         }
         return switch (change) {
             case Change.None<S>() ->
                 changed && module.seesAnything(ready.call())
                         ? later(EARLIER)
-                        : same(module, state, ready, task, before.changes());
-            case Change.Some<S> some -> acts(module, state, ready, some);
+                        : same(module, state, ready, judge, before.changes());
+            case Change.Some<S> some -> acts(module, state, ready, some, judge);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
-                before.lifts(lifted) ? later(EARLIER) : of(new PlannedOutcome.Blocked(ready.title(), why, help));
+                before.lifts(lifted)
+                        ? later(EARLIER)
+                        : failed(new PlannedOutcome.Blocked(ready.title(), why, help), judge);
         };
     }
 
@@ -123,30 +130,70 @@ record PlannedCallResult(
         return acts.stream().anyMatch(act -> act.kind().changes());
     }
 
+    /** Plans a call whose module fails, which the task may tolerate. */
+    private static PlannedCallResult failed(PlannedOutcome.Blocked error, ResultJudge judge) {
+        Task task = judge.iteration().task();
+        if (task.results().toleratesFailure()) {
+            return withoutActs(error.what(), RegisteredResultBuilder.failed(error.why()), Map.of(), judge, false);
+        }
+        return of(judge.hidesResult() ? new PlannedOutcome.Blocked(error.what(), ResultJudge.HIDDEN, "") : error);
+    }
+
     private static <A extends Record, S> PlannedCallResult same(
-            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, TaskEvaluation task, boolean afterChanges) {
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, ResultJudge judge, boolean afterChanges) {
         Value.MapValue result = RegisteredResultBuilder.of(module.result(state, ready.call()), ready.changedEarlier());
-        Map<String, Value> facts = learnedValues(module, state, ready);
-        Optional<TaskEvaluation.UnmetCondition> unmet = task.unmetUntil(result, facts);
+        PlannedCallResult call =
+                withoutActs(ready.title(), result, learnedValues(module, state, ready, judge), judge, afterChanges);
+        Optional<Module.Message> message = module.message(state, ready.call()).filter(_ -> !judge.hidesResult());
+        if (message.isEmpty() || !(call.outcome instanceof PlannedOutcome.Same)) {
+            return call;
+        }
+        Optional<String> text = message.filter(m -> m.verbosity() == 0)
+                .map(m -> m.value() instanceof Value.Scalar scalar ? scalar.written() : null);
+        return new PlannedCallResult(new PlannedOutcome.Same(text), call.result, call.facts, call.changed, true);
+    }
+
+    private static PlannedCallResult withoutActs(
+            String title, Value.MapValue result, Map<String, Value> facts, ResultJudge judge, boolean afterChanges) {
+        ResultJudge.Verdict verdict = judge.judge(judge.concealed(result), facts);
+        if (!(verdict instanceof ResultJudge.Judged judged)) {
+            return verdict instanceof ResultJudge.Undecided(CallResolution.Invalid(var error)) && !afterChanges
+                    ? of(PlannedOutcome.Blocked.by(title, error))
+                    : later(EARLIER);
+        }
+        Optional<ResultJudge.UnmetCondition> unmet = judge.unmetUntil(judged.result(), facts);
         if (unmet.isPresent()) {
             return later(
                     afterChanges
                             ? EARLIER
                             : "retries until " + unmet.get().condition().text());
         }
-        Optional<Module.Message> message = module.message(state, ready.call());
+        if (!judged.hasFailed()) {
+            return known(new PlannedOutcome.Same(), judged.result(), facts);
+        }
+        if (afterChanges || judge.iteration().task().retry().isPresent()) {
+            return later(afterChanges ? EARLIER : "retries");
+        }
+        Failure failure = judge.failure(title, judged.result());
+        return judge.ignoresErrors()
+                ? known(
+                        new PlannedOutcome.Same(Optional.of("ignored: " + failure.getMessage())),
+                        judged.result(),
+                        facts)
+                : of(blocked(failure));
+    }
+
+    private static PlannedCallResult known(PlannedOutcome outcome, Value.MapValue result, Map<String, Value> facts) {
         return new PlannedCallResult(
-                new PlannedOutcome.Same(message.filter(m -> m.verbosity() == 0)
-                        .flatMap(m -> m.value() instanceof Value.Scalar text
-                                ? Optional.of(text.written())
-                                : Optional.empty())),
+                outcome,
                 Optional.of(result),
                 Optional.of(facts),
-                message.isPresent());
+                Optional.of(ResultJudge.notifies(List.of(result))),
+                false);
     }
 
     private static <A extends Record, S> PlannedCallResult acts(
-            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, Change.Some<S> some) {
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, Change.Some<S> some, ResultJudge judge) {
         Optional<String> cannotUndo = module.undo(state, ready.call(), some) instanceof Undo.Impossible(String why)
                 ? Optional.of(why)
                 : Optional.empty();
@@ -155,26 +202,29 @@ record PlannedCallResult(
             unknown.add(PlannedOutcome.SIDE_EFFECTS);
         }
         PlannedOutcome outcome = new PlannedOutcome.Acts(some.acts(), cannotUndo, unknown);
-        if (!some.unknown().isEmpty()) {
-            return new PlannedCallResult(outcome, Optional.empty(), Optional.empty(), false);
+        boolean changed = outcome.changes() || ready.changedEarlier();
+        if (some.unknown().isEmpty()) {
+            Value.MapValue result = RegisteredResultBuilder.of(module.result(some.promised(), ready.call()), changed);
+            Map<String, Value> facts = learnedValues(module, some.promised(), ready, judge);
+            if (judge.judge(judge.concealed(result), facts) instanceof ResultJudge.Judged(var judged)) {
+                return known(outcome, judged, facts);
+            }
         }
+        Optional<Boolean> byModule = Optional.of(changed).filter(_ -> !unknown.contains(ResultJudge.CHANGED));
         return new PlannedCallResult(
-                outcome,
-                Optional.of(RegisteredResultBuilder.of(
-                        module.result(some.promised(), ready.call()), outcome.changes() || ready.changedEarlier())),
-                Optional.of(learnedValues(module, some.promised(), ready)),
-                false);
+                outcome, Optional.empty(), Optional.empty(), judge.changedWithoutResult(byModule), false);
     }
 
     /** Returns the facts and variables that the task sets. */
     private static <A extends Record, S> Map<String, Value> learnedValues(
-            Module<A, S> module, S state, CallResolution.Ready<A, S> ready) {
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, ResultJudge judge) {
         Map<String, Value> learned = new HashMap<>(module.facts(state).fields());
         learned.putAll(module.variables(state, ready.call()).fields());
+        learned.putAll(judge.facts(module.result(state, ready.call())));
         return learned;
     }
 
-    private static PlannedOutcome blocked(Failure failure) {
+    private static PlannedOutcome.Blocked blocked(Failure failure) {
         String why = failure.evidence().isEmpty()
                 ? failure.why()
                 : failure.why() + "\n" + String.join("\n", failure.evidence());

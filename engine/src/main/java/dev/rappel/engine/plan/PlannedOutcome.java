@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.text.Diagnostic;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -50,7 +51,12 @@ public sealed interface PlannedOutcome {
     record Skipped(String because) implements PlannedOutcome {}
 
     /** The task cannot proceed, which prevents the whole plan from running. */
-    record Blocked(String what, String why, String help) implements PlannedOutcome {}
+    record Blocked(String what, String why, String help) implements PlannedOutcome {
+        static Blocked by(String what, Diagnostic error) {
+            String at = error.span().map(span -> " (" + span.at() + ")").orElse("");
+            return new Blocked(what, error.title() + at, String.join("; ", error.helps()));
+        }
+    }
 
     /** Whether this outcome is known to change the host. */
     default boolean changes() {

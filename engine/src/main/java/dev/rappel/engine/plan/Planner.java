@@ -2,7 +2,6 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.ModuleUseErrorCode;
@@ -17,11 +16,9 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -179,13 +176,13 @@ public final class Planner {
                 hostIterations.stream().map(HostIterations::iterations).toList();
         List<TaskPlan.HostPlan> hostPlans = new ArrayList<>();
         for (int i = 0; i < executors.size(); i++) {
-            List<PlannedCallResult> own = iterations.get(i);
+            Host executor = inventory.host(executors.get(i)).orElseThrow();
+            List<PlannedCallResult> own = notifyHandlers(play, task, executor, iterations.get(i));
             hostPlans.add(new TaskPlan.HostPlan(
                     executors.get(i),
                     own.stream().map(PlannedCallResult::outcome).toList()));
             List<Value.MapValue> results =
                     own.stream().flatMap(t -> t.result().stream()).toList();
-            Host executor = inventory.host(executors.get(i)).orElseThrow();
             boolean kept = new TaskEvaluation(play, task, executor, values.bindings(executor.name())).keepsRegistered();
             for (Host host : hosts(groups.get(i))) {
                 if (!host.name().equals(executor.name())) { // the executor was updated per iteration
@@ -206,42 +203,25 @@ public final class Planner {
                 title(play, task, executors),
                 task.module().name(),
                 task.span().at(),
-                follows(task, number),
+                FollowUps.followedBy(plays, number),
                 executors.stream()
                         .filter(host -> calls.isChangedEarlier(task, host))
                         .toList(),
                 hostPlans);
     }
 
-    /**
-     * Returns the earlier tasks whose {@code changed} this task tests. If several register the same
-     * name, the latest counts.
-     */
-    private List<TaskPlan.Followed> follows(Task task, int number) {
-        List<TaskPlan.Followed> follows = new ArrayList<>();
-        Set<String> found = new HashSet<>();
-        int before = number;
-        for (int play = plays.size() - 1; play >= 0; play--) {
-            List<Task> tasks = plays.get(play).tasks();
-            for (int i = Math.min(before, tasks.size()) - 1; i >= 0; i--) {
-                Optional<String> name = tasks.get(i).register();
-                if (name.filter(n -> testsChanged(task, n)).filter(found::add).isPresent()) {
-                    follows.add(new TaskPlan.Followed(play, i));
-                }
-            }
-            before = Integer.MAX_VALUE;
+    /** Notifies the task's handlers if it may report a change. Returns its iterations, blocked if that fails. */
+    private List<PlannedCallResult> notifyHandlers(
+            Play play, Task task, Host host, List<PlannedCallResult> iterations) {
+        boolean certain = calls.isChangedEarlier(task, host.name())
+                || iterations.stream().anyMatch(call -> call.changed().orElse(false));
+        if (!certain && iterations.stream().allMatch(call -> call.changed().isPresent())) {
+            return iterations;
         }
-        return follows;
-    }
-
-    /**
-     * Whether a condition tests {@code name.changed}, or {@code changed} within a loop's {@code
-     * name.results}.
-     */
-    private static boolean testsChanged(Task task, String name) {
-        return task.conditions().stream()
-                .anyMatch(condition ->
-                        condition.selects(name, "changed") || condition.selects(name, "results", "*", "changed"));
+        return FollowUps.notifyHandlers(
+                        new TaskEvaluation(play, task, host, values.bindings(host.name())), certain, values)
+                .map(error -> List.of(PlannedCallResult.of(blocked(task, error))))
+                .orElse(iterations);
     }
 
     /**
@@ -265,14 +245,14 @@ public final class Planner {
         return groups(play, task, play.hosts(), HostPartitions.of(play, inventory, nothing)).stream()
                 .map(group ->
                         group.stream().flatMap(n -> inventory.host(n).stream()).toList())
-                .map(group -> IncludeConditionEvaluator.runOnceHost(play, task, group, nothing))
+                .map(group -> IncludeConditionEvaluator.runOnceHost(task, group, nothing))
                 .toList();
     }
 
     private String title(Play play, Task task, List<String> hosts) {
         List<String> titles = hosts.stream()
                 .flatMap(h -> inventory.host(h).stream())
-                .map(h -> CallResolver.title(task, play.names().bindings(h, task.vars(), values.bindings(h.name()))))
+                .map(h -> CallResolver.title(task, task.scope().bindings(h, values.bindings(h.name()))))
                 .distinct()
                 .limit(2)
                 .toList();
@@ -300,15 +280,16 @@ public final class Planner {
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
             CallResolution resolved = iteration.prepare(values.bindings(name));
+            TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(values.bindings(name)));
             PlannedCallResult call = switch (resolved) {
                 case CallResolution.Ready<?, ?> ready ->
-                    ready(ready, play, task, host, partitions, prefetched, afterChanges, all.acts());
+                    ready(ready, evaluation, partitions, prefetched, afterChanges, all.acts());
                 case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
-                case CallResolution.Later(var names) -> PlannedCallResult.later(String.join(", ", names));
+                case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
                 case CallResolution.Invalid(var diagnostic) ->
                     // No change on a host can create a missing local file.
                     afterChanges && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE && usesEarlier(play, task, host)
-                            ? PlannedCallResult.later(diagnostic.title())
+                            ? later(evaluation, diagnostic.title())
                             : PlannedCallResult.of(blocked(task, diagnostic));
             };
             if (resolved instanceof CallResolution.Ready<?, ?> ready
@@ -324,6 +305,15 @@ public final class Planner {
         return all;
     }
 
+    /** Defers a call to the run, unless it may need something unsupported. */
+    private static PlannedCallResult later(TaskEvaluation call, String because) {
+        return call.task()
+                .scope()
+                .findUnsupported(call.names())
+                .map(unsupported -> PlannedCallResult.of(blocked(call.task(), unsupported)))
+                .orElseGet(() -> PlannedCallResult.later(because));
+    }
+
     /**
      * Whether a task uses values set by earlier tasks, and may therefore become valid at run time.
      */
@@ -334,26 +324,24 @@ public final class Planner {
     }
 
     private static PlannedOutcome blocked(Task task, Diagnostic diagnostic) {
-        String at = diagnostic.span().map(s -> " (" + s.at() + ")").orElse("");
-        return new PlannedOutcome.Blocked(
-                task.module().name(), diagnostic.title() + at, String.join("; ", diagnostic.helps()));
+        return PlannedOutcome.Blocked.by(task.module().name(), diagnostic);
     }
 
     private PlannedCallResult ready(
             CallResolution.Ready<?, ?> ready,
-            Play play,
-            Task task,
-            Host host,
+            TaskEvaluation evaluation,
             HostPartitions partitions,
             PrefetchedHost prefetched,
             boolean afterChanges,
             Map<String, List<PrecedingAct>> own)
             throws Failure, InterruptedException {
+        Task task = evaluation.task();
+        Host host = evaluation.host();
         List<PrecedingAct> here = own.computeIfAbsent(ready.on(), _ -> new ArrayList<>());
         List<PrecedingAct> earlier = new ArrayList<>(planned.getOrDefault(ready.on(), List.of()));
         earlier.addAll(here);
-        PlannedCallResult.Before before =
-                new PlannedCallResult.Before(earlier, afterChanges, unpredictable, () -> usesEarlier(play, task, host));
+        PlannedCallResult.Before before = new PlannedCallResult.Before(
+                earlier, afterChanges, unpredictable, () -> usesEarlier(evaluation.play(), task, host));
         HostObserver.Host on = () -> prefetched.wrap(
                 hosts.to(ready.on(), ready.privileges()),
                 ready.privileges(),
@@ -361,12 +349,15 @@ public final class Planner {
                 unreachable);
         PlannedCallResult call = PlannedCallResult.plan(
                 ready,
-                new TaskEvaluation(play, task, host, values.bindings(host.name())),
+                new ResultJudge(evaluation),
                 on,
                 before,
                 task.runOnce() || !ready.on().equals(host.name()));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
             acts.forEach(act -> here.add(new PrecedingAct(host.name(), plays.size() - 1, act)));
+        }
+        if (task.results().delegateFacts()) {
+            recordFacts(task, ready.on(), call.facts());
         }
         return call;
     }
@@ -377,12 +368,18 @@ public final class Planner {
 
     /** Makes an iteration's facts and variables visible to later iterations and tasks. */
     private void recordResult(Task task, String host, PlannedCallResult call) {
-        if (call.facts().isPresent()) {
-            call.facts().get().forEach((name, value) -> values.put(host, name, value));
-        } else {
-            task.module().facts().stream().map(DeclaredOutput::name).forEach(name -> values.markUnknown(host, name));
-            RegisteredResultBuilder.setBy(task).forEach(name -> values.markUnknown(host, name));
+        if (!task.results().delegateFacts()) {
+            recordFacts(task, host, call.facts());
+        } else if (call.facts().isEmpty()) {
+            // The delegate may be unknown too.
+            inventory.hosts().forEach(any -> recordFacts(task, any.name(), call.facts()));
         }
+    }
+
+    private void recordFacts(Task task, String host, Optional<Map<String, Value>> facts) {
+        facts.ifPresent(known -> known.forEach((name, value) -> values.put(host, name, value)));
+        (facts.isPresent() ? task.results().format().volatileFactNames() : task.assignedNames())
+                .forEach(name -> values.markUnknown(host, name));
     }
 
     /** Whether any task prints a message from the playbook's author. */

@@ -129,9 +129,11 @@ final class PrefetchedHost {
             return calls.iterations(play, task, host, values.bindings(host.name()));
         }
         return iterations.stream()
-                .<CallResolver.Iteration>map(w -> seen -> known.version() == values.changes()
-                        ? w.prepared()
-                        : w.iteration().prepare(seen))
+                .map(resolved -> new CallResolver.Iteration(
+                        resolved.iteration().loopVariables(),
+                        bound -> known.version() == values.changes()
+                                ? resolved.prepared()
+                                : resolved.iteration().resolver().apply(bound)))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ public final class RegisteredResultBuilder {
             SequencedMap<String, Value> result =
                     new LinkedHashMap<>(iterations.get(i).fields());
             if (i < items.size()) {
-                result.put(TaskEvaluation.ITEM, items.get(i));
+                result.put(BuiltInNames.ITEM, items.get(i));
             }
             results.add(new Value.MapValue(result));
         }
@@ -51,16 +52,20 @@ public final class RegisteredResultBuilder {
         return new Value.MapValue(fields);
     }
 
-    /** Returns the variables that a task sets through a module such as {@code set_fact}. */
-    public static List<String> setBy(Task task) {
-        return task.module().anyName().isEmpty()
-                ? List.of()
-                : task.arguments().sequencedKeySet().stream()
-                        .filter(name -> task.module().argument(name).isEmpty())
-                        .toList();
+    /** Returns the result of a module that has failed, for a task that tolerates failure. */
+    public static Value.MapValue failed(String message) {
+        return with(
+                with(of(ModuleCall.nothing(), false), "failed", new Value.Bool(true)), "msg", new Value.Text(message));
     }
 
-    private static boolean isTrue(Value.MapValue fields, String name) {
+    /** Returns a copy with one field added or replaced. */
+    public static Value.MapValue with(Value.MapValue result, String name, Value value) {
+        SequencedMap<String, Value> fields = new LinkedHashMap<>(result.fields());
+        fields.put(name, value);
+        return new Value.MapValue(fields);
+    }
+
+    public static boolean isTrue(Value.MapValue fields, String name) {
         return fields.fields().get(name) instanceof Value.Bool(boolean truth, String _) && truth;
     }
 }

@@ -1,17 +1,18 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.ResultFormat;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,11 +22,10 @@ import java.util.stream.Stream;
  * @param learned the values set on the host by earlier tasks and iterations
  */
 public record TaskEvaluation(Play play, Task task, Host host, NameBindings learned) {
-    static final String ITEM = "item";
 
     /** Returns all variables in the task's scope. */
     public NameBindings names() {
-        return play.names().bindings(host, task.vars(), learned);
+        return task.scope().bindings(host, learned);
     }
 
     /** Evaluates the loop expression; empty if the task has no loop. */
@@ -46,19 +46,35 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         };
     }
 
-    private TaskEvaluation withItem(Value item) {
-        return new TaskEvaluation(play, task, host, learned.with(ITEM, item));
+    /** Adds the loop variables of one iteration. */
+    static NameBindings withItem(NameBindings learned, Value.ListValue items, int index) {
+        return learned.with(BuiltInNames.ITEMS, items)
+                .with(BuiltInNames.ITEM_INDEX, new Value.Int(index))
+                .with(BuiltInNames.ITEM, items.items().get(index));
     }
 
     TaskEvaluation withUnknownItem() {
-        return new TaskEvaluation(play, task, host, learned.withUnknown(Set.of(ITEM)));
+        return task.loop().isEmpty()
+                ? this
+                : with(learned.withUnknown(Set.of(BuiltInNames.ITEM, BuiltInNames.ITEM_INDEX, BuiltInNames.ITEMS)));
+    }
+
+    TaskEvaluation with(NameBindings other) {
+        return new TaskEvaluation(play, task, host, other);
+    }
+
+    /** Returns one evaluation per loop item, or a single one if there is no loop or its items are unknown. */
+    Stream<TaskEvaluation> iterations() {
+        return items().map(Value.ListValue::new)
+                .map(items -> IntStream.range(0, items.items().size()).mapToObj(i -> with(withItem(learned, items, i))))
+                .orElseGet(() -> Stream.of(withUnknownItem()));
     }
 
     /** Returns the first false condition, even if earlier ones cannot be evaluated. */
     Optional<CallResolution> skipped() {
         NameBindings names = names();
         return Stream.concat(
-                        IncludeConditionEvaluator.firstUnmet(play, task, host, learned).stream(),
+                        IncludeConditionEvaluator.unmet(task, host, learned),
                         task.when().stream().flatMap(c -> ConditionEvaluator.firstUnmet(List.of(c), names).stream()))
                 .filter(CallResolution.Skipped.class::isInstance)
                 .findFirst();
@@ -66,8 +82,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
 
     /** Evaluates {@code delegate_to} for each iteration that is not skipped. */
     List<EvaluationResult> delegates() {
-        return items().map(items -> items.stream().map(this::withItem))
-                .orElseGet(() -> Stream.of(task.loop().isPresent() ? withUnknownItem() : this))
+        return iterations()
                 .filter(iteration -> iteration.skipped().isEmpty())
                 .flatMap(iteration ->
                         task.delegateTo().stream().map(to -> TemplatedValueEvaluator.evaluate(to, iteration.names())))
@@ -76,9 +91,12 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
 
     /** Returns the value to register, given the results of the iterations. */
     public Optional<Value.MapValue> registered(List<Value.MapValue> results) {
+        ResultFormat format = task.results().format();
+        List<Value.MapValue> converted =
+                results.stream().map(format::ofIteration).toList();
         return task.loop().isPresent()
-                ? Optional.of(RegisteredResultBuilder.ofLoop(results, items().orElse(List.of())))
-                : results.stream().reduce((_, last) -> last);
+                ? Optional.of(format.ofLoop(RegisteredResultBuilder.ofLoop(converted, items().orElse(List.of()))))
+                : converted.stream().reduce((_, last) -> last);
     }
 
     /** Stores the value for {@code register}, or marks the variable as unknown if the results are incomplete. */
@@ -94,33 +112,8 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         }
     }
 
-    /**
-     * An {@code until} condition that is not true.
-     *
-     * @param names the variables that it was evaluated with
-     */
-    public record UnmetCondition(Expression condition, EvaluationResult result, NameBindings names) {}
-
-    /** Returns the first {@code until} condition that is not true, given the result and the facts of an attempt. */
-    public Optional<UnmetCondition> unmetUntil(Value.MapValue result, Map<String, Value> facts) {
-        if (task.retry().isEmpty()) {
-            return Optional.empty();
-        }
-        NameBindings withResult =
-                task.register().map(name -> names().with(name, result)).orElseGet(this::names);
-        NameBindings names = name -> {
-            Value fact = facts.get(name);
-            return fact == null ? withResult.find(name) : new NameBindings.Known(fact);
-        };
-        return task.retry().get().until().stream()
-                .map(condition -> new UnmetCondition(condition, condition.evaluate(names), names))
-                .filter(unmet ->
-                        !(unmet.result() instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)) && truth))
-                .findFirst();
-    }
-
     /** Whether the {@code register} variable keeps its value, as it does in a skipped include. */
     public boolean keepsRegistered() {
-        return IncludeConditionEvaluator.keepsRegistered(play, task, host, learned);
+        return IncludeConditionEvaluator.keepsRegistered(task, host, learned);
     }
 }

@@ -22,8 +22,14 @@ sealed interface AttemptResult {
 
     /**
      * @param retryable whether a retry may succeed; never true after a guard's denial
+     * @param tolerable whether the module itself failed, so that the task may continue. Never true for a denial, an
+     *     unapproved act, a lost connection, or a change that has interrupted a cluster member
      */
-    record Failed(Failure failure, boolean retryable) implements AttemptResult {}
+    record Failed(Failure failure, boolean retryable, boolean tolerable) implements AttemptResult {
+        Failed(Failure failure, boolean retryable) {
+            this(failure, retryable, false);
+        }
+    }
 
     /**
      * The attempt was postponed because it would interrupt a cluster member. The host is queued and has not been

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.Leaders;
@@ -131,7 +132,11 @@ final class BatchSchedule {
                 .filter(host -> !deferred.containsKey(host))
                 .forEach(host -> IncludeConditionEvaluator.enter(play, number, context.host(host), context.values()));
         List<String> executors = task.runOnce() ? once(task, number, due) : due;
-        List<HostResult> results = context.parallel().each(executors, host -> runOn(host, task, number));
+        Parallel parallel = task.throttle().isPresent()
+                ? new Parallel(
+                        Math.min(task.throttle().getAsInt(), context.settings().forks()))
+                : context.parallel();
+        List<HostResult> results = parallel.each(executors, host -> runOn(host, task, number));
         Map<String, HostResult> resultByHost = new HashMap<>();
         IntStream.range(0, executors.size()).forEach(i -> resultByHost.put(executors.get(i), results.get(i)));
         List<HostFailure> failed = new ArrayList<>();

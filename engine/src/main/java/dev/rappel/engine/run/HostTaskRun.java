@@ -3,26 +3,24 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.ConditionEvaluator;
+import dev.rappel.engine.plan.FollowUps;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.plan.ResultJudge;
 import dev.rappel.engine.plan.TaskEvaluation;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.playbook.model.RetrySettings;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueText;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -93,7 +91,31 @@ final class HostTaskRun {
                 return result;
             }
         }
-        return new HostResult.Succeeded();
+        return notifyHandlers();
+    }
+
+    private HostResult notifyHandlers() {
+        if (!context.calls().isChangedEarlier(task, host.name()) && !ResultJudge.notifies(results)) {
+            return new HostResult.Succeeded();
+        }
+        return FollowUps.notifyHandlers(evaluation(), true, context.values())
+                .map(error -> {
+                    Event.TaskPlace place = place(
+                            Math.max(0, nextIteration - 1),
+                            CallResolver.title(task, evaluation().names()));
+                    return failed(
+                            place, invalidTask(place, error), context.time().stopwatch());
+                })
+                .orElseGet(HostResult.Succeeded::new);
+    }
+
+    private Event.TaskPlace place(int iteration, String title) {
+        return new Event.TaskPlace(
+                plan.number(),
+                number,
+                iteration,
+                host.name(),
+                context.settings().secrets().mask(title));
     }
 
     /** Returns the variables visible on the host, including those set by earlier loop iterations. */
@@ -118,12 +140,7 @@ final class HostTaskRun {
         String title = resolution instanceof CallResolution.Ready<?, ?> ready
                 ? ready.title()
                 : CallResolver.title(task, evaluation().names());
-        Event.TaskPlace place = new Event.TaskPlace(
-                plan.number(),
-                number,
-                index,
-                host.name(),
-                context.settings().secrets().mask(title));
+        Event.TaskPlace place = place(index, title);
         TimeSource.Stopwatch watch = context.time().stopwatch();
         context.emit(new Event.TaskStarted(context.now(), place));
         context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
@@ -185,17 +202,31 @@ final class HostTaskRun {
             CallResolution.Ready<?, ?> first,
             TimeSource.Stopwatch watch)
             throws InterruptedException {
-        int maxAttempts = 1 + task.retry().map(RetrySettings::retries).orElse(0);
         CallResolution.Ready<?, ?> ready = first;
         for (int n = 1; ; n++) {
-            AttemptResult done = attempt(place, ready);
-            lastFailure = done instanceof AttemptResult.Failed(Failure failure, boolean _)
-                    ? Optional.of(failure)
+            AttemptJudge judge;
+            try {
+                judge = AttemptJudge.of(
+                        new TaskEvaluation(play, task, host, iteration.bind(seen())),
+                        ready,
+                        context.settings().secrets());
+            } catch (Failure invalid) {
+                return failed(place, invalid, watch);
+            }
+            int maxAttempts = judge.maxAttempts();
+            AttemptResult done = attempt(place, ready, judge.judge().hidesResult());
+            AttemptJudge.Outcome outcome = judge.judge(done, n);
+            lastFailure = (done instanceof AttemptResult.Failed
+                                    || outcome.failedResult().isPresent())
+                            && outcome.attempt() instanceof AttemptResult.Failed failed
+                    ? Optional.of(failed.failure())
                     : Optional.empty();
-            AttemptResult attempt = checkUntil(done, n, maxAttempts);
-            switch (attempt) {
+            switch (outcome.attempt()) {
                 case AttemptResult.Succeeded success -> {
-                    reportSuccess(place, success, watch);
+                    outcome.ignored()
+                            .ifPresent(failure -> message(
+                                    place, new Module.Message(new Value.Text("ignored: " + failure.getMessage()), 0)));
+                    reportSuccess(place, ready.on(), success, watch);
                     return new HostResult.Succeeded();
                 }
                 case AttemptResult.Deferred _ -> {
@@ -204,7 +235,8 @@ final class HostTaskRun {
                     precheck().beforeWait(place);
                     return new HostResult.Deferred();
                 }
-                case AttemptResult.Failed(Failure failure, boolean retry) -> {
+                case AttemptResult.Failed(Failure failure, boolean retry, boolean _) -> {
+                    outcome.failedResult().ifPresent(result -> reportResult(place, result, ModuleCall.nothing()));
                     if (!retry || n >= maxAttempts) {
                         return failed(place, failure, watch);
                     }
@@ -212,9 +244,8 @@ final class HostTaskRun {
                             context.now(), place, "attempt " + n + " of " + maxAttempts + ": " + failure.getMessage()));
                 }
             }
-            Duration delay = task.retry().map(RetrySettings::delay).orElse(Duration.ZERO);
             boolean _ = context.stop().interruptibly(() -> {
-                context.time().pause(delay);
+                context.time().pause(judge.delay());
                 return true;
             });
             if (iteration.prepare(seen()) instanceof CallResolution.Ready<?, ?> retry) {
@@ -223,8 +254,8 @@ final class HostTaskRun {
         }
     }
 
-    private <A extends Record, S> AttemptResult attempt(Event.TaskPlace place, CallResolution.Ready<A, S> ready)
-            throws InterruptedException {
+    private <A extends Record, S> AttemptResult attempt(
+            Event.TaskPlace place, CallResolution.Ready<A, S> ready, boolean noLog) throws InterruptedException {
         PlannedActs plannedActs = PlannedActs.of(
                         plan,
                         number,
@@ -239,9 +270,10 @@ final class HostTaskRun {
                             place,
                             ready,
                             plannedActs,
-                            task.register()
-                                    .filter(play.names().secrets()::contains)
-                                    .isPresent(),
+                            noLog
+                                    || task.register()
+                                            .filter(play.names().secrets()::contains)
+                                            .isPresent(),
                             new PlayGuardTasks(context, partitions, play, place),
                             new TaskGuards(guards, interruptions, task, place))
                     .attempt();
@@ -258,42 +290,23 @@ final class HostTaskRun {
         }
     }
 
-    /** Checks the task's {@code until} conditions after a successful attempt. */
-    private AttemptResult checkUntil(AttemptResult attempt, int n, int maxAttempts) {
-        if (!(attempt instanceof AttemptResult.Succeeded success)) {
-            return attempt;
+    private void reportSuccess(
+            Event.TaskPlace place, String on, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
+        reportResult(place, success.result(), success.facts());
+        results.add(success.result());
+        if (task.results().delegateFacts()) {
+            success.facts().fields().forEach((name, value) -> context.values().put(on, name, value));
+        } else {
+            facts.putAll(success.facts().fields());
         }
-        TaskEvaluation.UnmetCondition unmet = evaluation()
-                .unmetUntil(success.result(), success.facts().fields())
-                .orElse(null);
-        if (unmet == null) {
-            return attempt;
-        }
-        success.begun().ifPresent(StartedChange::markFailed);
-        String seen = unmet.result() instanceof EvaluationResult.Failed(Diagnostic diagnostic)
-                ? diagnostic.title()
-                : ValueText.line(ConditionEvaluator.referencedValues(
-                        unmet.condition(), unmet.names(), context.settings().secrets()));
-        boolean last = n >= maxAttempts;
-        String times = "tried " + n + (n == 1 ? " time" : " times");
-        return new AttemptResult.Failed(
-                Failure.of(
-                                Failure.Kind.FAILED,
-                                (last ? "condition never met: " : "condition not met yet: ")
-                                        + unmet.condition().text())
-                        .why(!last ? seen : seen.isEmpty() ? times : times + ": " + seen)
-                        .help("to wait longer, increase `retries` (" + (maxAttempts - 1) + ") or `delay`"),
-                true);
+        success.message().ifPresent(m -> message(place, m));
+        end(place, success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME, "", watch);
     }
 
-    private void reportSuccess(Event.TaskPlace place, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
-        maskIfSecret(task.register(), success.result());
-        success.facts().fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
-        results.add(success.result());
-        facts.putAll(success.facts().fields());
-        success.message().ifPresent(m -> message(place, m));
-        context.emit(new Event.ResultKnown(context.now(), place, success.result(), success.facts()));
-        end(place, success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME, "", watch);
+    private void reportResult(Event.TaskPlace place, Value.MapValue result, Value.MapValue assigned) {
+        maskIfSecret(task.register(), result);
+        assigned.fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
+        context.emit(new Event.ResultKnown(context.now(), place, result, assigned));
     }
 
     /**

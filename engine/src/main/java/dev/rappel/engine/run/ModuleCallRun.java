@@ -94,7 +94,8 @@ final class ModuleCallRun<A extends Record, S> {
             }
             state = observeInterruptibly();
         } catch (Failure failure) {
-            return new AttemptResult.Failed(failure, failure.kind() != Failure.Kind.UNREACHABLE);
+            return new AttemptResult.Failed(
+                    failure, failure.kind() != Failure.Kind.UNREACHABLE, failure.kind() == Failure.Kind.FAILED);
         }
         return switch (module.diff(state, call)) {
             case Change.None<S>() -> {
@@ -107,7 +108,8 @@ final class ModuleCallRun<A extends Record, S> {
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 new AttemptResult.Failed(
                         Failure.of(Failure.Kind.REFUSED, ready.title()).why(why).help(help),
-                        lifted != Change.Lifted.NEVER);
+                        lifted != Change.Lifted.NEVER,
+                        true);
             case Change.Some<S> some
             when mayConflict(some.acts()) -> attemptUnderLock(some.acts().getFirst());
             case Change.Some<S> some -> {
@@ -218,7 +220,7 @@ final class ModuleCallRun<A extends Record, S> {
             }
         }
         AttemptResult verified = verify();
-        if (verified instanceof AttemptResult.Failed(Failure failure, boolean _)
+        if (verified instanceof AttemptResult.Failed(Failure failure, boolean _, boolean _)
                 && failure.kind() == Failure.Kind.FAILED) {
             inProgress.markFailed();
         }
@@ -291,6 +293,10 @@ final class ModuleCallRun<A extends Record, S> {
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.FAILED) {
                 inProgress.markFailed();
+                if (guardCheck.membersOf(act).isEmpty()
+                        && inProgress.interruptedMembers().isEmpty()) {
+                    return Optional.of(new AttemptResult.Failed(failure, true, true));
+                }
             }
             if (!inProgress.acts().contains(act) || failure.kind() != Failure.Kind.UNREACHABLE) {
                 return Optional.of(failed(failure));

@@ -11,7 +11,6 @@ import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
@@ -56,8 +55,7 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
                 }
             }
             task.register().ifPresent(pending::add);
-            task.module().facts().forEach(fact -> pending.add(fact.name()));
-            pending.addAll(RegisteredResultBuilder.setBy(task));
+            pending.addAll(task.assignedNames());
         }
         return observed;
     }

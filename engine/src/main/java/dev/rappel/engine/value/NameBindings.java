@@ -2,6 +2,7 @@ package dev.rappel.engine.value;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -38,6 +39,22 @@ public interface NameBindings {
     /** Returns bindings in which the given variables are unknown. */
     default NameBindings withUnknown(Set<String> names) {
         Set<String> later = Set.copyOf(names);
-        return asked -> later.contains(asked) ? new Unknown() : find(asked);
+        return asked -> later.contains(Qualified.parse(asked).name()) ? new Unknown() : find(asked);
+    }
+
+    /** Returns the values that tasks have set on another host, if these bindings hold such values. */
+    default NameBindings ofHost(String host) {
+        return name -> find(host + Qualified.SEPARATOR + name);
+    }
+
+    /** A name that {@link #ofHost} may have qualified with a host. */
+    record Qualified(Optional<String> host, String name) {
+        private static final char SEPARATOR = '\0';
+
+        public static Qualified parse(String text) {
+            int at = text.indexOf(SEPARATOR);
+            return new Qualified(
+                    at < 0 ? Optional.empty() : Optional.of(text.substring(0, at)), text.substring(at + 1));
+        }
     }
 }

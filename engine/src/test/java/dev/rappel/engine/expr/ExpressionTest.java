@@ -211,7 +211,7 @@ final class ExpressionTest {
     void a_variable_may_be_called_like_a_type_or_a_function(String name) {
         NameScope scope = NameScope.empty().with(name, ValueType.Simple.WHOLE);
         DiagnosticCollector problems = new DiagnosticCollector();
-        Expression expression = Expression.compile(
+        Expression expression = CelExpression.compile(
                         name + " == 4",
                         (_, _) -> new dev.rappel.engine.text.SourceText("x", "").all(),
                         scope,

@@ -56,7 +56,7 @@ final class Samples {
 
     static Optional<Expression> read(String text, ValueType expected, DiagnosticCollector problems) {
         SourceText source = new SourceText("test", text);
-        return Expression.compile(text, EmbeddedPosition.verbatim(source.all()), SCOPE, expected, problems);
+        return CelExpression.compile(text, EmbeddedPosition.verbatim(source.all()), SCOPE, expected, problems);
     }
 
     static Expression expression(String text) {

@@ -67,7 +67,7 @@ public final class RunOnceCheck {
     }
 
     private Answer answer(Task task, Host host) {
-        NameBindings bindings = names.bindings(host, task.vars(), setByTasks.later());
+        NameBindings bindings = task.scope().bindings(host, setByTasks.later());
         Answer all = Answer.YES;
         for (Expression condition : task.conditions()) {
             EvaluationResult outcome = condition.evaluate(bindings);
@@ -135,7 +135,7 @@ public final class RunOnceCheck {
 
     private boolean isIncluded(Task task, Host host) {
         return task.includes().stream().allMatch(include -> {
-            NameBindings bindings = names.bindings(host, include.vars(), setByTasks.later());
+            NameBindings bindings = include.scope().bindings(host, setByTasks.later());
             return include.when().stream()
                     .map(condition -> condition.evaluate(bindings))
                     .noneMatch(o -> o instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)) && !truth);

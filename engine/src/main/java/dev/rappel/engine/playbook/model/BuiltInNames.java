@@ -13,6 +13,12 @@ public final class BuiltInNames {
     /** The loop variable. */
     public static final String ITEM = "item";
 
+    /** The zero-based index of the loop's iteration. No variable can have this name. */
+    public static final String ITEM_INDEX = "item index";
+
+    /** The list that the loop iterates over. No variable can have this name. */
+    public static final String ITEMS = "item list";
+
     private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
 
     private static final List<NameScope.Declared> NAMES = List.of(

@@ -4,6 +4,7 @@ import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -24,7 +25,8 @@ import java.util.Set;
  * @param ifStopped the author's recovery advice, shown when a run stops in this play after changing
  *     something
  * @param importConditions the conditions on {@code import_playbook}, which each task inherits
- * @param tasks the tasks selected by tags, in order
+ * @param tasks the tasks selected by tags, in order, with the handlers at each flush
+ * @param listeners the {@link Notification#variable}s of the handlers, by topic
  * @param span the source location
  */
 public record Play(
@@ -40,6 +42,7 @@ public record Play(
         Optional<String> ifStopped,
         List<Expression> importConditions,
         List<Task> tasks,
+        Map<String, List<String>> listeners,
         SourceSpan span) {
 
     public Play {
@@ -47,6 +50,7 @@ public record Play(
         tags = Set.copyOf(tags);
         importConditions = List.copyOf(importConditions);
         tasks = List.copyOf(tasks);
+        listeners = Map.copyOf(listeners);
     }
 
     /** Returns a copy without the given hosts. */
@@ -64,6 +68,7 @@ public record Play(
                 ifStopped,
                 importConditions,
                 tasks,
+                listeners,
                 span);
     }
 

@@ -10,6 +10,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +126,28 @@ public final class PlayNames {
      */
     public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen) {
         return bindings(host, task, seen, _ -> {});
+    }
+
+    /**
+     * Returns the scope of a native task.
+     *
+     * @param task the task's own variables, in increasing order of precedence
+     */
+    public TaskScope scopeWith(List<VariableLayers.Layer> task) {
+        return new TaskScope() {
+            @Override
+            public NameBindings bindings(Host host, NameBindings learned, Consumer<String> mask) {
+                return PlayNames.this.bindings(host, task, learned, mask);
+            }
+
+            @Override
+            public Collection<String> files() {
+                return task.stream()
+                        .flatMap(layer -> layer.variables().values().stream())
+                        .map(variable -> variable.span().source().name())
+                        .toList();
+            }
+        };
     }
 
     /** The variables listed in the play's {@code secrets}, wherever they are defined. */

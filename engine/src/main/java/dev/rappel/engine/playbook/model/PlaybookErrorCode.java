@@ -44,7 +44,8 @@ public enum PlaybookErrorCode implements DiagnosticCode {
     /**
      * A command that stops a systemd unit or shuts down the host, but does not declare this with {@code disrupts}.
      */
-    UNDECLARED_DISRUPTION("R0339");
+    UNDECLARED_DISRUPTION("R0339"),
+    UNKNOWN_HANDLER("R0340");
 
     private final String id;
 

@@ -7,11 +7,12 @@ import java.util.List;
 /**
  * The {@code until}, {@code retries} and {@code delay} of a task.
  *
- * @param until conditions that must all be true; they may use the task's own result
+ * @param until conditions that must all be true; they may use the task's own result. If there are none, the task is
+ *     retried until it succeeds
  * @param retries the maximum number of attempts after the first
- * @param delay the pause between attempts
+ * @param delay the pause between attempts, a duration
  */
-public record RetrySettings(List<Expression> until, int retries, Duration delay) {
+public record RetrySettings(List<Expression> until, TemplatedValue retries, TemplatedValue delay) {
     /** The default number of retries, the same as in Ansible. */
     public static final int RETRIES = 3;
 

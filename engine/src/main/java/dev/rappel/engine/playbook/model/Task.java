@@ -1,14 +1,15 @@
 package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.expr.Expression;
-import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,7 +27,10 @@ import java.util.stream.Stream;
  * @param runOnce whether to run only on the first host of the play or batch
  * @param delegateTo the host to run on instead of the current host
  * @param become the effective settings, including those inherited from the play
- * @param vars its own variables and those of its includes, highest precedence last
+ * @param scope the variables that it sees
+ * @param results how its result is interpreted
+ * @param notified the handler topics to notify if it reports a change; each is a string or a list of strings
+ * @param throttle the maximum number of hosts that run it at once
  * @param tags its own tags and those of its includes and play
  * @param span the location of the module name
  */
@@ -42,7 +46,10 @@ public record Task(
         boolean runOnce,
         Optional<TemplatedValue> delegateTo,
         BecomeSettings become,
-        List<VariableLayers.Layer> vars,
+        TaskScope scope,
+        ResultRules results,
+        List<TemplatedValue> notified,
+        OptionalInt throttle,
         Set<String> tags,
         SourceSpan span) {
 
@@ -50,7 +57,7 @@ public record Task(
         arguments = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(arguments));
         includes = List.copyOf(includes);
         when = List.copyOf(when);
-        vars = List.copyOf(vars);
+        notified = List.copyOf(notified);
         tags = Set.copyOf(tags);
     }
 
@@ -61,6 +68,42 @@ public record Task(
     @Override
     public int hashCode() {
         return span.hashCode();
+    }
+
+    /** Returns a copy that is also enclosed by these includes. */
+    Task within(List<ConditionalInclude> outer) {
+        List<ConditionalInclude> all =
+                Stream.concat(outer.stream(), includes.stream()).toList();
+        return new Task(
+                name,
+                module,
+                arguments,
+                all,
+                when,
+                register,
+                retry,
+                loop,
+                runOnce,
+                delegateTo,
+                become,
+                scope,
+                results,
+                notified,
+                throttle,
+                tags,
+                span);
+    }
+
+    /** Returns the facts and variables that the task may set, apart from its {@code register} variable. */
+    public Set<String> assignedNames() {
+        Set<String> names = new HashSet<>(results.format().factNames());
+        module.facts().forEach(fact -> names.add(fact.name()));
+        if (module.anyName().isPresent()) {
+            arguments.keySet().stream()
+                    .filter(argument -> module.argument(argument).isEmpty())
+                    .forEach(names::add);
+        }
+        return names;
     }
 
     /** Returns all conditions, starting with those of the includes. */

@@ -26,7 +26,10 @@ public sealed interface TemplatedValue {
      */
     record Filled(Template template, ValueType wanted, SourceSpan span) implements TemplatedValue {}
 
-    /** A CEL expression. It is a condition if {@code wanted} is {@code BOOL}. */
+    /**
+     * An expression. It is a condition if {@code wanted} is {@code BOOL}. As a declared argument, it is omitted if it
+     * evaluates to null.
+     */
     record Computed(Expression expression, ValueType wanted, SourceSpan span) implements TemplatedValue {}
 
     /**

@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.model;
 
+import dev.rappel.engine.expr.CelExpression;
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.template.Template;
@@ -67,7 +68,7 @@ public final class TemplatedValueReader {
 
     public Optional<Expression> expression(YamlNode node, ValueType wanted) {
         if (node instanceof YamlNode.Scalar scalar) {
-            return Expression.compile(scalar, scope, wanted, problems);
+            return CelExpression.compile(scalar, scope, wanted, problems);
         }
         problems.add(Diagnostic.error(
                         ModuleUseErrorCode.ARGUMENT_TYPE, "expected an expression", DiagnosticPhrases.begin(node))

@@ -4,6 +4,7 @@ import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.playbook.check.NameUses;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.TemplatedValueReader;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.YamlNode;
@@ -14,6 +15,7 @@ import java.util.Map;
 
 /** Reads the {@code when} conditions of includes. */
 final class IncludeConditionReader {
+    private final PlayNames playNames;
     private final TaskVariablesReader names;
     private final NameUses nameUses;
     private final DiagnosticCollector problems;
@@ -21,7 +23,9 @@ final class IncludeConditionReader {
     /** The includes read so far, cached so that all tasks of an included file share one condition. */
     private final Map<String, ConditionalInclude> known = new HashMap<>();
 
-    IncludeConditionReader(TaskVariablesReader names, NameUses nameUses, DiagnosticCollector problems) {
+    IncludeConditionReader(
+            PlayNames playNames, TaskVariablesReader names, NameUses nameUses, DiagnosticCollector problems) {
+        this.playNames = playNames;
         this.names = names;
         this.nameUses = nameUses;
         this.problems = problems;
@@ -65,6 +69,6 @@ final class IncludeConditionReader {
         List<Expression> guards = new ArrayList<>();
         outer.forEach(i -> guards.addAll(i.when()));
         conditions.forEach(c -> nameUses.addCondition(c, number, guards, local.layers()));
-        return new ConditionalInclude(id, conditions, local.layers());
+        return new ConditionalInclude(id, conditions, playNames.scopeWith(local.layers()));
     }
 }

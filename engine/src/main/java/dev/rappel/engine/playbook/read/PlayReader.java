@@ -144,7 +144,7 @@ final class PlayReader {
                         .flatMap(each -> each.entry("when").stream())
                         .map(YamlNode.Entry::value)
                         .toList(),
-                scope,
+                names,
                 inventory,
                 definitions,
                 nameUses,
@@ -199,6 +199,7 @@ final class PlayReader {
                         node.entry("if_stopped").flatMap(e -> words.text(e.value())),
                         reader.importConditions(),
                         tasks,
+                        Map.of(),
                         DiagnosticPhrases.begin(node)));
     }
 

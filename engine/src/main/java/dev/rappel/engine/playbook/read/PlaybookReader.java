@@ -51,6 +51,9 @@ public final class PlaybookReader {
      * @param file the playbook's path, which need not exist; relative paths are resolved against its directory
      */
     public Playbook read(SourceText source, Path file) {
+        if (request.ansible().enabled()) {
+            return AnsibleFrontEnd.installed().read(source, file, request, problems);
+        }
         PlaybookFileLoader files = new PlaybookFileLoader();
         PlaybookFileLoader.Opened opened = files.first(source, file, problems);
         List<PlayDraft> drafts = new IncludeResolver(files, problems).plays(opened);

@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.expr.CelExpression;
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.playbook.check.NameUses;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
@@ -173,7 +174,7 @@ final class StrategyReader {
         }
         // Use the expression compiler so that an unknown name gets a suggestion.
         Optional<Expression> variable = node instanceof YamlNode.Scalar scalar
-                ? Expression.compile(scalar, scope, ValueType.Simple.ANY, problems)
+                ? CelExpression.compile(scalar, scope, ValueType.Simple.ANY, problems)
                 : Optional.empty();
         if (variable.isPresent() && scope.find(name.get()).isEmpty()) {
             problems.add(

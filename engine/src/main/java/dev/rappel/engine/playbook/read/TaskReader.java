@@ -16,7 +16,9 @@ import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.RetrySettings;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskKeywords;
@@ -39,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
 
@@ -49,6 +52,7 @@ final class TaskReader {
 
     private final Modules modules;
     private final List<YamlNode> importConditions;
+    private final PlayNames playNames;
     private final NameScope playScope;
     private final Optional<Inventory> inventory;
     private final TaskVariablesReader localNames;
@@ -63,17 +67,18 @@ final class TaskReader {
     TaskReader(
             Modules modules,
             List<YamlNode> importConditions,
-            NameScope playScope,
+            PlayNames playNames,
             Optional<Inventory> inventory,
             TemplatedVariables definitions,
             NameUses nameUses,
             KeywordValueReader words,
             DiagnosticCollector problems) {
+        this.playNames = playNames;
+        this.playScope = playNames.scope();
         this.localNames = new TaskVariablesReader(playScope, definitions, nameUses, problems);
-        this.includes = new IncludeConditionReader(localNames, nameUses, problems);
+        this.includes = new IncludeConditionReader(playNames, localNames, nameUses, problems);
         this.modules = modules;
         this.importConditions = List.copyOf(importConditions);
-        this.playScope = playScope;
         this.inventory = inventory;
         this.nameUses = nameUses;
         this.problems = problems;
@@ -117,7 +122,10 @@ final class TaskReader {
                     node.entry("run_once").flatMap(e -> words.flag(e.value())).orElse(false),
                     parts.delegate(),
                     parts.around().become(),
-                    parts.layers(),
+                    playNames.scopeWith(parts.layers()),
+                    ResultRules.NATIVE,
+                    List.of(),
+                    OptionalInt.empty(),
                     parts.around().tags(),
                     module.entry().key().span());
         });
@@ -414,6 +422,9 @@ final class TaskReader {
         }
         Optional<List<Expression>> conditions = inputs.conditions(until.get().value());
         conditions.ifPresent(list -> list.forEach(c -> nameUses.use(c, from)));
-        return conditions.map(list -> new RetrySettings(list, tries, pause));
+        return conditions.map(list -> new RetrySettings(
+                list,
+                new TemplatedValue.Known(new Value.Int(tries), task.span()),
+                new TemplatedValue.Known(new Value.Time(pause), task.span())));
     }
 }

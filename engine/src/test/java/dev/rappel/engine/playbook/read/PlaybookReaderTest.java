@@ -185,7 +185,7 @@ final class PlaybookReaderTest {
                         known -> assertThat(((Value.Scalar) known.value()).written())
                                 .isEqualTo("3.10"));
         Host host = INVENTORY.host("a2").orElseThrow();
-        NameBindings bindings = play.names().bindings(host, task.vars(), NameBindings.of(java.util.Map.of()));
+        NameBindings bindings = task.scope().bindings(host, NameBindings.of(java.util.Map.of()));
         assertThat(TemplatedValueEvaluator.evaluate(given(task, "cmd"), bindings))
                 .isEqualTo(new EvaluationResult.Known(new Value.Text("serve /srv/a2")));
         assertThat(TemplatedValueEvaluator.evaluate(given(task, "port"), bindings))
@@ -231,7 +231,7 @@ final class PlaybookReaderTest {
         NameBindings none = NameBindings.of(java.util.Map.of());
         assertThat(codes()).isEmpty();
         assertThat(TemplatedValueEvaluator.evaluate(
-                        given(task, "cmd"), play.names().bindings(host, task.vars(), none)))
+                        given(task, "cmd"), task.scope().bindings(host, none)))
                 .isEqualTo(new EvaluationResult.Known(new Value.Text("/local/a1 90 90!")));
         PlaybookContext extra = PlaybookContext.of(SampleModules.ALL)
                 .with(INVENTORY)
@@ -239,7 +239,7 @@ final class PlaybookReaderTest {
         Play stronger = read(text, extra).plays().getFirst();
         assertThat(TemplatedValueEvaluator.evaluate(
                         given(stronger.tasks().getFirst(), "cmd"),
-                        stronger.names().bindings(host, task.vars(), none)))
+                        stronger.tasks().getFirst().scope().bindings(host, none)))
                 .isEqualTo(new EvaluationResult.Known(new Value.Text("/local/a1 7 a b")));
     }
 
@@ -255,7 +255,7 @@ final class PlaybookReaderTest {
         Task task = play.tasks().getFirst();
         NameBindings none = NameBindings.of(java.util.Map.of());
         assertThat(TemplatedValueEvaluator.evaluate(
-                        given(task, "cmd"), play.names().bindings(host, task.vars(), none)))
+                        given(task, "cmd"), task.scope().bindings(host, none)))
                 .isEqualTo(new EvaluationResult.Known(new Value.Text("81 /srv/x")));
     }
 
@@ -345,7 +345,7 @@ final class PlaybookReaderTest {
         Host host = INVENTORY.host("a1").orElseThrow();
         NameBindings none = NameBindings.of(java.util.Map.of());
         for (Task task : play.tasks()) {
-            NameBindings bindings = play.names().bindings(host, task.vars(), none);
+            NameBindings bindings = task.scope().bindings(host, none);
             assertThat(TemplatedValueEvaluator.evaluate(given(task, "cmd"), bindings))
                     .isInstanceOfSatisfying(
                             EvaluationResult.Known.class,
@@ -429,7 +429,10 @@ final class PlaybookReaderTest {
         assertThat(play.name()).contains("Restart in batches of 1");
         assertThat(play.strategy().serial()).containsExactly(new Strategy.Batch.Count(1));
         assertThat(play.become().wanted()).contains(true);
-        assertThat(play.tasks().getFirst().retry().orElseThrow().retries()).isEqualTo(7);
+        assertThat(play.tasks().getFirst().retry().orElseThrow().retries())
+                .isInstanceOfSatisfying(
+                        TemplatedValue.Known.class,
+                        known -> assertThat(known.value()).isEqualTo(new Value.Int(7)));
         assertThat(read("- {name: 'On {{path}}', hosts: app, tasks: [{run: a}]}")
                         .plays())
                 .extracting(Play::name)

@@ -1,0 +1,38 @@
+package dev.rappel.engine.playbook.model;
+
+import dev.rappel.engine.expr.Expression;
+import java.util.List;
+
+/**
+ * How a task's result is interpreted. Each list holds conditions that must all be true, and is empty if the task does
+ * not have the keyword.
+ *
+ * @param changedWhen overrides whether the task reports a change
+ * @param failedWhen overrides whether the task has failed
+ * @param ignoreErrors whether the host continues after the module has failed
+ * @param noLog whether the result is secret
+ * @param delegateFacts whether facts belong to the host that the task is delegated to
+ */
+public record ResultRules(
+        ResultFormat format,
+        List<Expression> changedWhen,
+        List<Expression> failedWhen,
+        List<Expression> ignoreErrors,
+        List<Expression> noLog,
+        boolean delegateFacts) {
+
+    public static final ResultRules NATIVE =
+            new ResultRules(ResultFormat.NATIVE, List.of(), List.of(), List.of(), List.of(), false);
+
+    public ResultRules {
+        changedWhen = List.copyOf(changedWhen);
+        failedWhen = List.copyOf(failedWhen);
+        ignoreErrors = List.copyOf(ignoreErrors);
+        noLog = List.copyOf(noLog);
+    }
+
+    /** Whether the task may succeed although its module fails. */
+    public boolean toleratesFailure() {
+        return !failedWhen.isEmpty() || !ignoreErrors.isEmpty();
+    }
+}

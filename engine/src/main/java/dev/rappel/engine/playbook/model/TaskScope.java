@@ -1,0 +1,42 @@
+package dev.rappel.engine.playbook.model;
+
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.value.NameBindings;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The variables that a task sees, under the rules of the language that it is written in. */
+@FunctionalInterface
+public interface TaskScope {
+
+    /** The scope that contains only the values set by earlier tasks. */
+    TaskScope LEARNED = (_, learned, _) -> learned;
+
+    /**
+     * Returns the bindings to evaluate the task's own expressions with. They must be passed on unwrapped.
+     *
+     * @param learned the run-time values: facts, results of earlier tasks and loop variables
+     * @param mask receives each secret value as it is resolved
+     */
+    NameBindings bindings(Host host, NameBindings learned, Consumer<String> mask);
+
+    default NameBindings bindings(Host host, NameBindings learned) {
+        return bindings(host, learned, _ -> {});
+    }
+
+    /** Returns the paths of the local files that the task depends on, besides those of its play and inventory. */
+    default Collection<String> files() {
+        return List.of();
+    }
+
+    /**
+     * Returns a feature that the task may need and that Rappel does not support. Called for a task that the plan cannot
+     * evaluate yet, so that it is refused before the run.
+     */
+    default Optional<Diagnostic> findUnsupported(NameBindings bindings) {
+        return Optional.empty();
+    }
+}
