@@ -13,6 +13,7 @@ import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Access to a host and to the other hosts of its partition. */
 public class HostAccessWithPeers implements HostAccess {
@@ -64,6 +65,11 @@ public class HostAccessWithPeers implements HostAccess {
     @Override
     public ScriptResult run(Script script, OutputListener listener) throws Failure, InterruptedException {
         return host.run(script, listener);
+    }
+
+    @Override
+    public void observeAll(List<Script> scripts, Consumer<ScriptResult> replies) throws Failure, InterruptedException {
+        host.observeAll(scripts, replies);
     }
 
     @Override

@@ -21,7 +21,8 @@ final class ObservationBatchTest {
             .toList();
 
     private long nanoTime;
-    private final ObservationBatch batch = new ObservationBatch(new CountingHost(), SCRIPTS, () -> nanoTime);
+    private final ObservationBatch batch =
+            new ObservationBatch(new HostAccessWithPeers(new CountingHost(), List::of), SCRIPTS, () -> nanoTime);
 
     @Test
     void all_scripts_share_one_round_trip() throws Exception {
