@@ -69,6 +69,10 @@ public final class JinjaTemplate {
         }
     }
 
+    public SourceSpan span() {
+        return span;
+    }
+
     /** Whether Ansible would template this string. */
     public static boolean isTemplate(String text) {
         return Syntax.DEFAULT.isTemplate(text);

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.ansible.jinja.JinjaErrorCode;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.DiagnosticsView;
@@ -9,6 +10,7 @@ import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.DelegatedHosts;
 import dev.rappel.engine.plan.MissingLocalFileCheck;
 import dev.rappel.engine.plan.OfflineTaskCheck;
+import dev.rappel.engine.plan.UnsupportedFeatureCheck;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.DocumentKind;
@@ -62,12 +64,12 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
         if (!loaded.problems().hasErrors()) {
-            // Only a warning: the run may happen on another machine that has the files.
-            loaded.request().inventory().ifPresent(i -> {
-                MissingLocalFileCheck.missing(loaded.playbooks(), i)
-                        .forEach(d -> loaded.problems().add(d.asWarning()));
-                checkOffline(loaded, i);
-            });
+            KnownSecrets secrets = new KnownSecrets();
+            CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
+            UnsupportedFeatureCheck.find(loaded.playbooks(), calls).forEach(loaded.problems()::add);
+            if (!loaded.problems().hasErrors()) {
+                loaded.request().inventory().ifPresent(inventory -> checkOffline(loaded, inventory, calls, secrets));
+            }
         }
         return show(
                 loaded.problems(),
@@ -77,11 +79,16 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** Runs the checks that planning performs before it connects. */
-    private static void checkOffline(LoadedPlaybooks loaded, Inventory inventory) {
+    private static void checkOffline(
+            LoadedPlaybooks loaded, Inventory inventory, CallResolver calls, KnownSecrets secrets) {
+        // Only a warning: the run may happen on another machine that has the files.
+        MissingLocalFileCheck.missing(loaded.playbooks(), inventory)
+                .forEach(missing -> loaded.problems().add(missing.asWarning()));
         DelegatedHosts _ = DelegatedHosts.of(loaded.playbooks(), inventory, loaded.problems());
-        KnownSecrets secrets = new KnownSecrets();
-        CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
-        OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory, secrets).forEach(loaded.problems()::add);
+        // Roles declare no variables, so one that is undefined may be meant for `-e` or another inventory.
+        OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory, secrets).stream()
+                .map(error -> error.code() == JinjaErrorCode.UNDEFINED ? error.asWarning() : error)
+                .forEach(loaded.problems()::add);
     }
 
     private int show(

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,14 +107,15 @@ public final class Inventory {
         return new Inventory(members, defaults, groupVars, hostVars, inventoryVars, List.of(files));
     }
 
-    /** Returns this inventory with variables for all hosts that any other definition overrides. */
+    /** Returns this inventory with variables for all hosts that override only earlier defaults. */
     public Inventory withDefaults(List<InventoryVariable> variables) {
         VariableOrigin origin = new VariableOrigin(VariableOrigin.Kind.COMMAND_LINE, "");
         return variables.isEmpty()
                 ? this
                 : new Inventory(
                         members,
-                        List.of(VariableLayers.Layer.of(origin, variables)),
+                        Stream.concat(defaults.stream(), Stream.of(VariableLayers.Layer.of(origin, variables)))
+                                .toList(),
                         groupVars,
                         hostVars,
                         inventoryVars,

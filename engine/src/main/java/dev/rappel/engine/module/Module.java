@@ -63,7 +63,12 @@ public interface Module<A extends Record, S> {
      * side effects.
      */
     default boolean mayChangeHost(ModuleCall<A> call) {
-        return true;
+        return !isReadOnly();
+    }
+
+    /** Whether no call of this module modifies a host. */
+    default boolean isReadOnly() {
+        return false;
     }
 
     /**

@@ -95,7 +95,7 @@ record PlannedCallResult(
                     before.preceding(),
                     call -> module.predict(HostObserver.at(host, module.observe(call)), call, here));
             if (recalled.isPresent() && !(changed && module.seesAnything(ready.call()))) {
-                return same(module, recalled.get().state(), recalled.get().ready(), judge, before.changes());
+                return same(module, recalled.get().state(), recalled.get().ready(), judge, before);
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), here);
@@ -117,7 +117,7 @@ record PlannedCallResult(
             case Change.None<S>() ->
                 changed && module.seesAnything(ready.call())
                         ? later(EARLIER)
-                        : same(module, state, ready, judge, before.changes());
+                        : same(module, state, ready, judge, before);
             case Change.Some<S> some -> acts(module, state, ready, some, judge);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 before.lifts(lifted)
@@ -134,16 +134,21 @@ record PlannedCallResult(
     private static PlannedCallResult failed(PlannedOutcome.Blocked error, ResultJudge judge) {
         Task task = judge.iteration().task();
         if (task.results().toleratesFailure()) {
-            return withoutActs(error.what(), RegisteredResultBuilder.failed(error.why()), Map.of(), judge, false);
+            return withoutActs(error.what(), RegisteredResultBuilder.failed(error.why()), Map.of(), judge, () -> false);
         }
         return of(judge.hidesResult() ? new PlannedOutcome.Blocked(error.what(), ResultJudge.HIDDEN, "") : error);
     }
 
     private static <A extends Record, S> PlannedCallResult same(
-            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, ResultJudge judge, boolean afterChanges) {
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, ResultJudge judge, Before before) {
+        // Without an observation, only the values of earlier tasks can differ in the run.
+        BooleanSupplier mayDiffer = () -> before.lifts(
+                module.observe(ready.call()) instanceof ObservationMethod.Known
+                        ? Change.Lifted.BY_RESULTS
+                        : Change.Lifted.BY_ACTS);
         Value.MapValue result = RegisteredResultBuilder.of(module.result(state, ready.call()), ready.changedEarlier());
         PlannedCallResult call =
-                withoutActs(ready.title(), result, learnedValues(module, state, ready, judge), judge, afterChanges);
+                withoutActs(ready.title(), result, learnedValues(module, state, ready, judge), judge, mayDiffer);
         Optional<Module.Message> message = module.message(state, ready.call()).filter(_ -> !judge.hidesResult());
         if (message.isEmpty() || !(call.outcome instanceof PlannedOutcome.Same)) {
             return call;
@@ -154,25 +159,30 @@ record PlannedCallResult(
     }
 
     private static PlannedCallResult withoutActs(
-            String title, Value.MapValue result, Map<String, Value> facts, ResultJudge judge, boolean afterChanges) {
+            String title,
+            Value.MapValue result,
+            Map<String, Value> facts,
+            ResultJudge judge,
+            BooleanSupplier mayDiffer) {
         ResultJudge.Verdict verdict = judge.judge(judge.concealed(result), facts);
         if (!(verdict instanceof ResultJudge.Judged judged)) {
-            return verdict instanceof ResultJudge.Undecided(CallResolution.Invalid(var error)) && !afterChanges
+            return verdict instanceof ResultJudge.Undecided(CallResolution.Invalid(var error))
+                            && !mayDiffer.getAsBoolean()
                     ? of(PlannedOutcome.Blocked.by(title, error))
                     : later(EARLIER);
         }
         Optional<ResultJudge.UnmetCondition> unmet = judge.unmetUntil(judged.result(), facts);
         if (unmet.isPresent()) {
             return later(
-                    afterChanges
+                    mayDiffer.getAsBoolean()
                             ? EARLIER
                             : "retries until " + unmet.get().condition().text());
         }
         if (!judged.hasFailed()) {
             return known(new PlannedOutcome.Same(), judged.result(), facts);
         }
-        if (afterChanges || judge.iteration().task().retry().isPresent()) {
-            return later(afterChanges ? EARLIER : "retries");
+        if (mayDiffer.getAsBoolean() || judge.iteration().task().retry().isPresent()) {
+            return later(mayDiffer.getAsBoolean() ? EARLIER : "retries");
         }
         Failure failure = judge.failure(title, judged.result());
         return judge.ignoresErrors()

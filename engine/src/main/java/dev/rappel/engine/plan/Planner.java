@@ -2,6 +2,7 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.ModuleUseErrorCode;
@@ -26,6 +27,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * the state that the preceding tasks are predicted to leave.
  */
 public final class Planner {
+
+    /** Stands for the acts of a call that is known later, so that the following tasks allow for them. */
+    private static final Act UNKNOWN_CHANGE = Act.quiet(Act.Kind.CHANGE, "a change known later", "");
+
     private final Inventory inventory;
     private final CallResolver calls;
     private final Hosts hosts;
@@ -40,6 +45,7 @@ public final class Planner {
     private final List<Play> plays = new ArrayList<>();
 
     private final DisruptionPlanner disruptions;
+    private final PredictedValues predicted;
 
     /** The calls of the current play that interrupt or start something, by host. */
     private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls = new ConcurrentHashMap<>();
@@ -66,6 +72,7 @@ public final class Planner {
         this.ordering = ordering;
         this.forks = forks;
         this.parallel = new Parallel(forks);
+        this.predicted = new PredictedValues(calls, values);
         this.disruptions = new DisruptionPlanner(parallel);
     }
 
@@ -166,6 +173,7 @@ public final class Planner {
                 .map(g -> calls.runOnceHost(play, task, hosts(g), values).name())
                 .toList();
         boolean afterChanges = changes;
+        predicted.add(play, task, hosts(executors));
         List<HostIterations> hostIterations = parallel.map(
                 executors, host -> planIterations(play, task, number, host, partitions, prefetch, afterChanges));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
@@ -288,7 +296,9 @@ public final class Planner {
                 case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
                 case CallResolution.Invalid(var diagnostic) ->
                     // No change on a host can create a missing local file.
-                    afterChanges && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE && usesEarlier(play, task, host)
+                    afterChanges
+                                    && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE
+                                    && predicted.areUsedBy(play, task, host)
                             ? later(evaluation, diagnostic.title())
                             : PlannedCallResult.of(blocked(task, diagnostic));
             };
@@ -299,10 +309,21 @@ public final class Planner {
                         .computeIfAbsent(name, _ -> new ArrayList<>())
                         .add(new DisruptionPlanner.Call(number, all.iterations().size(), ready, outcome.acts()));
             }
+            if (call.outcome() instanceof PlannedOutcome.Later && mayChangeHost(task, resolved)) {
+                all.acts()
+                        .computeIfAbsent(name, _ -> new ArrayList<>())
+                        .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
+            }
             recordResult(task, name, call);
             all.iterations().add(call);
         }
         return all;
+    }
+
+    private boolean mayChangeHost(Task task, CallResolution call) {
+        return call instanceof CallResolution.Ready<?, ?> ready
+                ? ready.mayChangeHost()
+                : !calls.modules().module(task.module()).isReadOnly();
     }
 
     /** Defers a call to the run, unless it may need something unsupported. */
@@ -312,15 +333,6 @@ public final class Planner {
                 .findUnsupported(call.names())
                 .map(unsupported -> PlannedCallResult.of(blocked(call.task(), unsupported)))
                 .orElseGet(() -> PlannedCallResult.later(because));
-    }
-
-    /**
-     * Whether a task uses values set by earlier tasks, and may therefore become valid at run time.
-     */
-    private boolean usesEarlier(Play play, Task task, Host host) {
-        TrackedNameBindings earlier = new TrackedNameBindings(values.bindings(host.name()));
-        calls.iterations(play, task, host, earlier).forEach(call -> call.prepare(earlier));
-        return earlier.used();
     }
 
     private static PlannedOutcome blocked(Task task, Diagnostic diagnostic) {
@@ -341,7 +353,7 @@ public final class Planner {
         List<PrecedingAct> earlier = new ArrayList<>(planned.getOrDefault(ready.on(), List.of()));
         earlier.addAll(here);
         PlannedCallResult.Before before = new PlannedCallResult.Before(
-                earlier, afterChanges, unpredictable, () -> usesEarlier(evaluation.play(), task, host));
+                earlier, afterChanges, unpredictable, () -> predicted.areUsedBy(evaluation.play(), task, host));
         HostObserver.Host on = () -> prefetched.wrap(
                 hosts.to(ready.on(), ready.privileges()),
                 ready.privileges(),

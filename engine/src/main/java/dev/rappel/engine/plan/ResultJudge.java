@@ -146,7 +146,15 @@ public record ResultJudge(TaskEvaluation iteration) {
     }
 
     private static String text(Value.MapValue result, String field) {
-        return result.fields().get(field) instanceof Value.Scalar text ? text.written() : "";
+        return switch (result.fields().get(field)) {
+            case Value.Scalar text -> text.written();
+            case Value.ListValue(var lines) ->
+                lines.stream()
+                        .map(line -> line instanceof Value.Scalar text ? text.written() : "")
+                        .collect(Collectors.joining("\n"));
+            case Value.Secret _ -> Value.Secret.MASK;
+            case null, default -> "";
+        };
     }
 
     private NameBindings names(Value.MapValue result, Map<String, Value> facts) {

@@ -70,9 +70,7 @@ public final class PlanText {
         end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
         end.append(QuantityText.count(restarts(plan), "restart")).append(", ");
         end.append(blocked).append(" blocked.");
-        if (later && !plan.changes()) {
-            end.append(" Some outcomes are only known at run time.");
-        }
+        end.append(uncertainties(plan));
         StringBuilder line = new StringBuilder(style.paint(TextStyle.BOLD, end.toString()));
         if (plan.plays().stream().anyMatch(PlanText::risksOutage)) {
             line.append("  ").append(style.paint(TextStyle.ERROR, "OUTAGE ALLOWED."));
@@ -84,6 +82,19 @@ public final class PlanText {
             }
         });
         return line.toString();
+    }
+
+    /** Counts what an approval covers without showing it, and what a rollback cannot undo. */
+    private static String uncertainties(Plan plan) {
+        long later =
+                plan.outcomes().filter(PlannedOutcome.Later.class::isInstance).count();
+        long irreversible = plan.outcomes()
+                .filter(outcome -> outcome instanceof PlannedOutcome.Acts acts
+                        && acts.cannotUndo().isPresent())
+                .mapToLong(outcome -> outcome.changingActs().size())
+                .sum();
+        return (later == 0 ? "" : " " + QuantityText.count(later, "task") + " known later.")
+                + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
     }
 
     private String head(Plan plan, Duration observing) {

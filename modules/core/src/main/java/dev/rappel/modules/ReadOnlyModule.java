@@ -17,8 +17,8 @@ public interface ReadOnlyModule<A extends Record, S> extends Module<A, S> {
     }
 
     @Override
-    default boolean mayChangeHost(ModuleCall<A> call) {
-        return false;
+    default boolean isReadOnly() {
+        return true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.TextPositions;
 import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;
@@ -51,6 +52,18 @@ public final class PlayNames {
         this.extra = extra;
         this.definitions = definitions;
         this.groups = inventory.map(Inventory::groupsValue);
+    }
+
+    /** Creates the variables of a play whose tasks have their own {@link TaskScope}. Templates are not rendered. */
+    public static PlayNames untyped(
+            Optional<Inventory> inventory, VariableLayers.Layer play, VariableLayers.Layer extra) {
+        return new PlayNames(
+                NameScope.empty(),
+                inventory,
+                VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.DEFAULTS, ""), List.of()),
+                List.of(play),
+                extra,
+                new TemplatedVariables(NameScope.empty(), Map.of(), Set.of()));
     }
 
     /** Returns the names and types of all variables that the play's tasks may use. */

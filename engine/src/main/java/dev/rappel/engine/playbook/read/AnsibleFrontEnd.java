@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
@@ -14,8 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** Reads Ansible's language into the playbook model. The implementation is found with {@link ServiceLoader}. */
+/** Reads Ansible's language into the playbook model. The implementation is found with {@link ServiceLoader}.
+ * One instance must read all playbooks of a run, so that the values which their tasks store have distinct names. */
 public interface AnsibleFrontEnd {
 
     static AnsibleFrontEnd installed() {
@@ -24,8 +27,17 @@ public interface AnsibleFrontEnd {
                 .orElseThrow(() -> new IllegalStateException("no AnsibleFrontEnd is installed"));
     }
 
-    /** Reads a playbook, as far as it can be read. */
-    Playbook read(SourceText source, Path file, PlaybookContext context, DiagnosticCollector problems);
+    /**
+     * Reads a playbook, as far as it can be read.
+     *
+     * @param knownTags receives the tags of its tasks
+     */
+    Playbook read(
+            SourceText source,
+            Path file,
+            PlaybookContext context,
+            Consumer<String> knownTags,
+            DiagnosticCollector problems);
 
     /**
      * A native play that lists {@code roles}.
@@ -41,10 +53,15 @@ public interface AnsibleFrontEnd {
             Optional<Inventory> inventory,
             List<Host> hosts,
             PlayNames names,
+            Strategy strategy,
             Set<String> tags,
             List<Expression> conditions) {}
 
     /** Adds the tasks of a native play's roles, preceded by fact gathering, and returns the roles' handlers. */
     List<TaskSequence.Handler> addRoles(
-            NativePlay play, TaskSequence tasks, PlaybookContext context, DiagnosticCollector problems);
+            NativePlay play,
+            TaskSequence tasks,
+            PlaybookContext context,
+            Consumer<String> knownTags,
+            DiagnosticCollector problems);
 }

@@ -16,10 +16,12 @@ import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a playbook with its imports and includes, and runs all static checks: keywords, files,
@@ -28,6 +30,7 @@ import java.util.Set;
 public final class PlaybookReader {
     private final PlaybookContext request;
     private final DiagnosticCollector problems;
+    private @Nullable AnsibleFrontEnd ansible;
 
     /**
      * @param problems collects the diagnostics for all files
@@ -52,7 +55,10 @@ public final class PlaybookReader {
      */
     public Playbook read(SourceText source, Path file) {
         if (request.ansible().enabled()) {
-            return AnsibleFrontEnd.installed().read(source, file, request, problems);
+            Set<String> tags = new HashSet<>();
+            Playbook playbook = ansible().read(source, file, request, tags::add, problems);
+            checkTags(tags);
+            return playbook;
         }
         PlaybookFileLoader files = new PlaybookFileLoader();
         PlaybookFileLoader.Opened opened = files.first(source, file, problems);
@@ -73,6 +79,13 @@ public final class PlaybookReader {
         checkTags(known.tags());
         checkExtra(known.variables());
         return new Playbook(source.name(), plays);
+    }
+
+    private AnsibleFrontEnd ansible() {
+        if (ansible == null) {
+            ansible = AnsibleFrontEnd.installed();
+        }
+        return ansible;
     }
 
     /**

@@ -1,0 +1,221 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Keywords;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.task.TaskContext;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.PlayVariables;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.ansible.vars.VariableStack;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.HostPattern;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.playbook.model.BecomeSettings;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.PlayNames;
+import dev.rappel.engine.playbook.model.Strategy;
+import dev.rappel.engine.playbook.model.TaskSequence;
+import dev.rappel.engine.playbook.read.PlaybookContext;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.YamlNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads one play. */
+final class AnsiblePlayReader {
+    private static final Set<String> KEYWORDS = Keywords.union(Keywords.COMMON, Keywords.words("""
+        allow_outage fact_path force_handlers gather_facts gather_subset gather_timeout handlers hosts
+        max_fail_percentage order post_tasks pre_tasks roles serial strategy tasks vars_files vars_prompt"""));
+
+    private final PlaybookState playbook;
+    private final YamlNode.Mapping node;
+    private final Path file;
+    private final List<YamlNode.Mapping> imports;
+    private final SourceSpan span;
+    private final List<InventoryVariable> definitions = new ArrayList<>();
+    private final List<YamlNode> hostDependentFiles = new ArrayList<>();
+
+    /** @param imports the enclosing {@code import_playbook} entries, outermost first */
+    AnsiblePlayReader(PlaybookState playbook, YamlNode.Mapping node, Path file, List<YamlNode.Mapping> imports) {
+        this.playbook = playbook;
+        this.node = node;
+        this.file = file;
+        this.imports = imports;
+        this.span = Nodes.start(node);
+    }
+
+    /** Returns empty if the inventory has no host for the play. */
+    Optional<Play> read() throws Refusal {
+        Keywords.check(node, KEYWORDS, "a play");
+        rejectUnsupported();
+        PlaybookContext context = playbook.context();
+        Path directory = YamlFiles.directoryOf(file);
+        Optional<Inventory> inventory =
+                context.inventory().map(all -> all.withPlaybookVars(directory, playbook.problems()));
+        PlayVariables variables =
+                new PlayVariables(playbook.variables(), inventory, MagicVariables.ofRun(context, directory));
+        TaskSequence sequence = new TaskSequence(span);
+        Place place = new Place(
+                        new TaskContext(VariableStack.of(variables), keywords(), List.of()),
+                        List.of(),
+                        List.of(),
+                        false,
+                        new PlayOutput(sequence))
+                .inFile(file);
+        StaticValues hostless = new StaticValues(List.of(), Set.of());
+        readVariables(place, hostless);
+        PlaySettings settings = new PlaySettings(node, hostless, place.variables());
+        HostPattern pattern = settings.pattern(playbook.problems());
+        List<Host> hosts =
+                settings.ordered(inventory.map(all -> select(pattern, all)).orElse(List.of()));
+        if (inventory.isPresent() && hosts.isEmpty()) {
+            return Optional.empty();
+        }
+        Strategy strategy = settings.strategy();
+        Optional<String> name = Nodes.get(node, "name").map(written -> title(written, hostless, place));
+        TaskExpander expander = new TaskExpander(
+                playbook, new StaticValues(hosts, playbook.variables().assigned()), directory, strategy.rolls());
+        List<RoleUse> roles = expander.roles().load(YamlFiles.list(Nodes.get(node, "roles"), "roles"), place);
+        variables.describe(MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, strategy, roles));
+        if (settings.flag("gather_facts", true) && (Nodes.get(node, "tags").isEmpty() || expander.isSelected(place))) {
+            expander.gatherFacts(place, span);
+        }
+        expandTasks(expander, roles, place);
+        TaskSequence.Built built = sequence.build(expander.roles().handlers().build());
+        return Optional.of(new Play(
+                name,
+                pattern.text(),
+                hosts.stream().map(Host::name).toList(),
+                connectionVariables(
+                        inventory.isPresent() ? Optional.of(settings.withLogin(inventory.get())) : inventory),
+                new BecomeSettings(Optional.empty(), Optional.empty()),
+                strategy,
+                Set.of(),
+                settings.flag("ignore_unreachable", false),
+                settings.flag("allow_outage", false),
+                Optional.empty(),
+                List.of(),
+                built.tasks(),
+                built.listeners(),
+                span));
+    }
+
+    private void expandTasks(TaskExpander expander, List<RoleUse> roles, Place place) throws Refusal {
+        hostDependentFiles.forEach(name -> expander.variableIncludes().includeVarsFile(name, place));
+        expander.expand(section("pre_tasks"), place);
+        expander.meta().flush(place, span);
+        roles.forEach(role -> expander.roles().expand(role, place));
+        expander.roles().handlers().add(section("handlers"), place);
+        expander.expand(section("tasks"), place);
+        expander.meta().flush(place, span);
+        expander.expand(section("post_tasks"), place);
+        expander.meta().flush(place, span);
+    }
+
+    private List<YamlNode> section(String keyword) throws Refusal {
+        return YamlFiles.list(Nodes.get(node, keyword), "tasks");
+    }
+
+    private void rejectUnsupported() throws Refusal {
+        Optional<YamlNode> factPath = Nodes.get(node, "fact_path");
+        if (factPath.isPresent()) {
+            throw Refusal.unsupported("`fact_path`", factPath.get().span());
+        }
+        for (YamlNode prompt : Nodes.elements(node, "vars_prompt")) {
+            String name = Nodes.get(Nodes.mapping(prompt, "a prompt"), "name")
+                    .map(String::valueOf)
+                    .orElse("NAME");
+            if (playbook.context().extra().stream()
+                    .noneMatch(variable -> variable.name().equals(name))) {
+                throw Refusal.unsupported("`vars_prompt`", Nodes.start(prompt))
+                        .help("pass the value with `-e " + name + "=VALUE`");
+            }
+        }
+    }
+
+    /** Returns the keywords that tasks inherit. The play's variables and login apply to its connections instead. */
+    private Keywords keywords() {
+        Keywords keywords = Keywords.NONE;
+        for (YamlNode.Mapping source : sources()) {
+            keywords = keywords.with(Nodes.only(
+                    source,
+                    entry -> !entry.key().text().equals("vars")
+                            && !PlaySettings.CONNECTION.containsKey(entry.key().text())));
+        }
+        return keywords;
+    }
+
+    private List<YamlNode.Mapping> sources() {
+        return Stream.concat(imports.stream(), Stream.of(node)).toList();
+    }
+
+    private void readVariables(Place place, StaticValues statics) throws Refusal {
+        for (YamlNode.Mapping source : sources().reversed()) {
+            definitions.addAll(YamlFiles.definitions(source));
+        }
+        place.variables().play().add(Layer.of(definitions));
+        for (YamlNode name : Nodes.elements(node, "vars_files")) {
+            Optional<List<String>> names =
+                    hostDependentFiles.isEmpty() ? evaluate(name, statics, place) : Optional.empty();
+            if (names.isEmpty()) {
+                hostDependentFiles.add(name);
+                continue;
+            }
+            Path found = VariableIncludes.find(names.get(), place.searchPath())
+                    .orElseThrow(() ->
+                            new Refusal(YamlFiles.missing(String.join("` or `", names.get()), Nodes.start(name))));
+            place.variables().play().add(playbook.files().variables(found));
+            definitions.addAll(playbook.files().definitions(found));
+        }
+    }
+
+    private static Optional<List<String>> evaluate(YamlNode name, StaticValues statics, Place place) {
+        // With a default, a variable of the host would seem to be undefined.
+        if (Templates.containsTemplate(name) && name.span().text().matches("(?s).*\\b(default|d|defined)\\b.*")) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(statics.texts(name, place.variables()));
+        } catch (Refusal dependsOnHost) {
+            return Optional.empty();
+        }
+    }
+
+    private static String title(YamlNode name, StaticValues statics, Place place) {
+        try {
+            return statics.text(name, place.variables());
+        } catch (Refusal dependsOnHost) {
+            return name.span().text();
+        }
+    }
+
+    /** As in Ansible, a pattern that matches nothing is only a warning. */
+    private List<Host> select(HostPattern pattern, Inventory inventory) {
+        DiagnosticCollector found = new DiagnosticCollector();
+        List<Host> all = pattern.select(inventory, found);
+        found.sorted().forEach(problem -> playbook.problems().add(problem.asWarning()));
+        return playbook.context()
+                .limit()
+                .map(limit -> pattern.select(inventory, limit, new DiagnosticCollector()))
+                .orElse(all);
+    }
+
+    /** Returns the variables from which the engine derives the connections to the play's hosts. */
+    private PlayNames connectionVariables(Optional<Inventory> inventory) {
+        return PlayNames.untyped(
+                inventory,
+                VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.PLAY, ""), definitions),
+                VariableLayers.Layer.of(
+                        new VariableOrigin(VariableOrigin.Kind.EXTRA, ""),
+                        playbook.context().extra()));
+    }
+}

@@ -1,0 +1,157 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Action;
+import dev.rappel.ansible.task.Keywords;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.engine.playbook.model.ConditionalInclude;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TaskSequence;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.YamlNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Collects the handlers of a play. As in Ansible, a handler hides an earlier one of the same name once the role that
+ * defines it has been included.
+ */
+final class HandlerDefinitions {
+    private final TaskExpander expander;
+    private final List<Definition> definitions = new ArrayList<>();
+
+    /** @param place its includes are those that load the handler */
+    private record Definition(YamlNode.Mapping node, Optional<String> name, Set<String> topics, Place place) {}
+
+    /** The tasks of one copy of a handler. */
+    private record Copy(List<Task> tasks) implements Place.Output {
+        @Override
+        public void add(Task task) {
+            tasks.add(task);
+        }
+
+        @Override
+        public void flush(List<ConditionalInclude> conditions, SourceSpan span) throws Refusal {
+            throw Refusal.malformed("a handler cannot flush handlers", span);
+        }
+
+        @Override
+        public boolean isHandler() {
+            return true;
+        }
+    }
+
+    HandlerDefinitions(TaskExpander expander) {
+        this.expander = expander;
+    }
+
+    /** Adds the handlers of one file or play. Within it, the first one of a name wins. */
+    void add(List<YamlNode> nodes, Place place) throws Refusal {
+        if (place.output().isHandler()) {
+            return; // The flush that is being expanded would not know them.
+        }
+        Set<String> names = new HashSet<>();
+        for (Definition definition : read(nodes, place.with(new Copy(List.of())))) {
+            if (definition.name().map(names::add).orElse(true)) {
+                definitions.add(definition);
+            }
+        }
+    }
+
+    private List<Definition> read(List<YamlNode> nodes, Place place) throws Refusal {
+        List<Definition> found = new ArrayList<>();
+        for (YamlNode element : nodes) {
+            YamlNode.Mapping node = Nodes.mapping(element, "a handler");
+            if (TaskExpander.isBlock(node)) {
+                Keywords.check(
+                        node, Keywords.union(Keywords.OF_ROLES, Set.of("block", "notify")), "a block of handlers");
+                found.addAll(read(Nodes.elements(node, "block"), place.inside(node)));
+                continue;
+            }
+            Action action = Action.of(node);
+            if (action.name().equals("import_tasks")) {
+                Invocation task = new Invocation(node, action, Optional.empty(), place, place.inside(node));
+                Path file = new TaskIncludes(expander).importedFile(task);
+                if (place.files().contains(file)) {
+                    throw Refusal.unsupported("a file that includes itself", action.span());
+                }
+                found.addAll(read(
+                        expander.playbook().files().list(file, "handlers"),
+                        task.place().inFile(file)));
+            } else {
+                found.add(define(node, place));
+            }
+        }
+        return found;
+    }
+
+    private Definition define(YamlNode.Mapping node, Place place) {
+        Optional<String> name = Nodes.get(node, "name").flatMap(written -> name(written, place));
+        Set<String> topics = new HashSet<>();
+        Nodes.elements(node, "listen").forEach(topic -> topics.add(topic.toString()));
+        name.ifPresent(own -> {
+            topics.add(own);
+            place.role()
+                    .map(RoleUse::role)
+                    .ifPresent(role ->
+                            topics.addAll(List.of(role.name() + " : " + own, role.qualifiedName() + " : " + own)));
+        });
+        return new Definition(node, name, topics, place);
+    }
+
+    /** Returns empty if the name cannot be evaluated; the handler can then be notified only through {@code listen}. */
+    private Optional<String> name(YamlNode written, Place place) {
+        try {
+            return Optional.of(expander.statics().text(written, place.variables()));
+        } catch (Refusal unknown) {
+            return Optional.empty();
+        }
+    }
+
+    List<TaskSequence.Handler> build() {
+        List<TaskSequence.Handler> handlers = new ArrayList<>();
+        for (int i = 0; i < definitions.size(); i++) {
+            Definition definition = definitions.get(i);
+            List<Definition> later = definitions.subList(i + 1, definitions.size()).stream()
+                    .filter(other -> other.name().isPresent() && other.name().equals(definition.name()))
+                    .toList();
+            Set<String> own = new HashSet<>(definition.topics());
+            later.forEach(other -> own.removeAll(other.topics()));
+            Set<String> shared = new HashSet<>(definition.topics());
+            shared.removeAll(own);
+            handlers.add(handler(definition, own, List.of()));
+            if (!shared.isEmpty()
+                    && later.stream()
+                            .noneMatch(
+                                    other -> other.place().context().includes().isEmpty())) {
+                handlers.add(handler(definition, shared, later));
+            }
+        }
+        return handlers;
+    }
+
+    private TaskSequence.Handler handler(Definition definition, Set<String> topics, List<Definition> hiddenBy) {
+        SourceSpan span = Nodes.start(definition.node());
+        return new TaskSequence.Handler(
+                topics,
+                () -> {
+                    Copy copy = new Copy(new ArrayList<>());
+                    Place place = definition.place().with(copy);
+                    for (Definition other : hiddenBy) {
+                        // An include stores its choice only on hosts that have passed the enclosing ones.
+                        ConditionalInclude loading =
+                                other.place().context().includes().getLast();
+                        place = place.within(((Marker) loading.when().getFirst())
+                                .negated("no later handler has its name")
+                                .toInclude("not " + loading.id()));
+                    }
+                    expander.expand(List.of(definition.node()), place);
+                    return copy.tasks();
+                },
+                span);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Action;
+import dev.rappel.ansible.task.Conditions;
+import dev.rappel.ansible.task.Keywords;
+import dev.rappel.ansible.task.Loop;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.engine.value.YamlNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A task that is being expanded.
+ *
+ * @param outer the place around the task
+ * @param place the place with the task's own keywords and variables
+ */
+record Invocation(YamlNode.Mapping node, Action action, Optional<Loop> loop, Place outer, Place place) {
+
+    /** Returns the task's own conditions and those that it inherits. */
+    List<JinjaExpression> conditions() {
+        return Conditions.of(place.context().keywords().all("when"));
+    }
+
+    /** Returns an argument, which may also be given as free-form text. */
+    YamlNode required(String argument) throws Refusal {
+        return action.argument(argument)
+                .or(action::freeForm)
+                .orElseThrow(
+                        () -> Refusal.malformed("`" + action.name() + "` needs `" + argument + "`", action.span()));
+    }
+
+    void rejectLoop() throws Refusal {
+        if (loop.isPresent()) {
+            throw Refusal.malformed(
+                    "`" + action.name() + "` cannot have a loop",
+                    Nodes.start(loop.get().node()));
+        }
+    }
+
+    /**
+     * Returns the place of the tasks that a dynamic include brings in. They get its variables, but of its keywords only
+     * those under {@code apply}.
+     */
+    Place included() throws Refusal {
+        Layer vars = YamlFiles.variables(node);
+        Place inner = outer.with(outer.variables().withIncludeParams(vars));
+        Optional<YamlNode> apply = action.argument("apply");
+        if (apply.isEmpty()) {
+            return inner;
+        }
+        YamlNode.Mapping keywords = Nodes.mapping(apply.get(), "`apply`");
+        Keywords.check(keywords, Keywords.OF_BLOCKS, "a block");
+        return inner.inside(keywords);
+    }
+
+    /** Returns the place of the tasks for one choice of a dynamic include. */
+    Place included(Selection selection, Selection.Choice choice) throws Refusal {
+        Place inner = included();
+        return inner.with(inner.variables().withIncludeParams(selection.variables(choice.item())))
+                .within(selection.isChosen(choice).toInclude(choice.toString()));
+    }
+}

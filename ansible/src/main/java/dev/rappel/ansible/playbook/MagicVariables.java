@@ -1,0 +1,121 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.vars.AnsibleErrorCode;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.playbook.model.Strategy;
+import dev.rappel.engine.playbook.read.PlaybookContext;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The variables that Ansible defines for a run, a play and a role. */
+final class MagicVariables {
+    private static final Value FALSE = new Value.Bool(false);
+    private static final int MAJOR = 2;
+    private static final int MINOR = 19;
+
+    private MagicVariables() {}
+
+    static Layer ofRun(PlaybookContext context, Path playbookDirectory) {
+        SequencedMap<String, Value> version = new LinkedHashMap<>();
+        version.put("string", new Value.Text(MAJOR + "." + MINOR + ".0"));
+        version.put("full", version.get("string"));
+        version.put("major", new Value.Int(MAJOR));
+        version.put("minor", new Value.Int(MINOR));
+        version.put("revision", new Value.Int(0));
+        Set<String> tags = context.tags().only();
+        Map<String, Value> values = new HashMap<>();
+        values.put("playbook_dir", new Value.Text(playbookDirectory.toString()));
+        // A plan predicts the run, so it evaluates the tasks as the run will.
+        values.put("ansible_check_mode", FALSE);
+        values.put("ansible_diff_mode", FALSE);
+        values.put("ansible_verbosity", new Value.Int(context.ansible().verbosity()));
+        values.put("ansible_version", new Value.MapValue(version));
+        values.put("ansible_run_tags", texts(tags.isEmpty() ? Set.of("all") : new TreeSet<>(tags)));
+        values.put("ansible_skip_tags", texts(new TreeSet<>(context.tags().skip())));
+        context.limit()
+                .ifPresent(limit -> values.put(
+                        "ansible_limit", new Value.Text(limit.pattern().text())));
+        return Layer.ofValues(values);
+    }
+
+    /** @param roles the play's own {@code roles} */
+    static Layer ofPlay(String name, List<Host> hosts, Strategy strategy, List<RoleUse> roles) {
+        Evaluable all = Evaluable.of(texts(hosts.stream().map(Host::name).toList()));
+        Evaluable batch = !strategy.rolls()
+                ? all
+                : strategy.isSerial(hosts.size())
+                        ? Templates.sequence(List.of(scope -> scope.lookup("inventory_hostname")))
+                        : unsupported(
+                                "`ansible_play_batch` in batches of several hosts, which are ordered during the run,");
+        List<String> own = roles.stream().map(use -> use.role().qualifiedName()).toList();
+        List<String> dependencies = roles.stream()
+                .flatMap(MagicVariables::dependencyNames)
+                .distinct()
+                .toList();
+        Map<String, Evaluable> variables = new HashMap<>();
+        variables.put("ansible_play_name", Evaluable.of(new Value.Text(name)));
+        variables.put("ansible_play_hosts", all);
+        variables.put("ansible_play_hosts_all", all);
+        variables.put("ansible_play_batch", batch);
+        variables.put("play_hosts", batch);
+        variables.put("role_names", Evaluable.of(texts(own)));
+        variables.put("ansible_play_role_names", Evaluable.of(texts(own)));
+        variables.put("ansible_dependent_role_names", Evaluable.of(texts(dependencies)));
+        variables.put(
+                "ansible_role_names",
+                Evaluable.of(texts(Stream.concat(dependencies.stream(), own.stream())
+                        .distinct()
+                        .toList())));
+        return Layer.ofEvaluables(variables);
+    }
+
+    private static Stream<String> dependencyNames(RoleUse use) {
+        return use.dependencies().stream()
+                .flatMap(dependency -> Stream.concat(
+                        dependencyNames(dependency), Stream.of(dependency.role().qualifiedName())));
+    }
+
+    /** @param users the roles that use it, outermost first */
+    static Layer ofRole(Role role, List<RoleUse> users) {
+        Map<String, Value> values = new HashMap<>();
+        values.put("role_name", new Value.Text(role.name()));
+        values.put("ansible_role_name", new Value.Text(role.qualifiedName()));
+        values.put("role_path", new Value.Text(role.path().toString()));
+        values.put(
+                "ansible_collection_name",
+                role.collection().<Value>map(Value.Text::new).orElse(new Value.Nothing()));
+        if (!users.isEmpty()) {
+            List<Role> parents = users.reversed().stream().map(RoleUse::role).toList();
+            values.put(
+                    "ansible_parent_role_names",
+                    texts(parents.stream().map(Role::qualifiedName).toList()));
+            values.put(
+                    "ansible_parent_role_paths",
+                    texts(parents.stream().map(Role::path).toList()));
+        }
+        return Layer.ofValues(values);
+    }
+
+    private static Evaluable unsupported(String what) {
+        return Evaluable.failing(Diagnostic.error(AnsibleErrorCode.UNSUPPORTED, what + " is not supported"));
+    }
+
+    static Value texts(Collection<?> items) {
+        return new Value.ListValue(items.stream()
+                .<Value>map(item -> new Value.Text(item.toString()))
+                .toList());
+    }
+}

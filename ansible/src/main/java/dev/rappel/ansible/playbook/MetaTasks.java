@@ -1,0 +1,99 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.task.TaskCompiler;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.engine.playbook.model.ConditionalInclude;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlNode;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Expands {@code meta} tasks, and tracks those after which a host leaves its role or play. */
+final class MetaTasks {
+    private final TaskExpander expander;
+    private final boolean rolls;
+    private final List<ConditionalInclude> playExits = new ArrayList<>();
+    private final Map<RoleUse, List<ConditionalInclude>> roleExits = new IdentityHashMap<>();
+
+    MetaTasks(TaskExpander expander, boolean rolls) {
+        this.expander = expander;
+        this.rolls = rolls;
+    }
+
+    void expand(Invocation task) throws Refusal {
+        YamlNode node = task.required("free_form");
+        String name = expander.statics().text(node, task.place().variables());
+        switch (name) {
+            case "noop", "clear_host_errors" -> {} // A run does not continue after a host has failed.
+            case "flush_handlers" -> flush(task);
+            case "end_host" -> playExits.add(exit(name, task, false));
+            case "end_play" -> {
+                if (rolls) {
+                    throw Refusal.unsupported("`end_play` in a play with `serial`", node.span());
+                }
+                playExits.add(exit(name, task, true));
+            }
+            case "end_role" -> {
+                RoleUse role = task.place()
+                        .role()
+                        .orElseThrow(() -> Refusal.malformed("`end_role` is outside a role", node.span()));
+                ConditionalInclude exit = exit(name, task, false);
+                roleExits.computeIfAbsent(role, _ -> new ArrayList<>()).add(exit);
+            }
+            default -> throw Refusal.unsupported("`meta: " + name + "`", node.span());
+        }
+    }
+
+    private void flush(Invocation task) throws Refusal {
+        Place place = task.place();
+        if (!task.conditions().isEmpty()) {
+            String key = mark(task, false);
+            place = place.within(Marker.reached(
+                            key, "the handlers are flushed", task.action().span(), task.conditions())
+                    .toInclude("flush"));
+        }
+        flush(place, task.action().span());
+    }
+
+    /** Runs the pending handlers on the hosts that reach this place. */
+    void flush(Place place, SourceSpan span) throws Refusal {
+        place.output().flush(place.context().within(notEnded(place)).includes(), span);
+    }
+
+    private ConditionalInclude exit(String name, Invocation task, boolean forAllHosts) {
+        return Marker.notReached(
+                        mark(task, forAllHosts),
+                        "`" + name + "` was not reached",
+                        task.action().span())
+                .toInclude(name);
+    }
+
+    /** Adds a task that records whether the host has reached this one; returns its key. */
+    private String mark(Invocation task, boolean forAllHosts) {
+        String key = expander.playbook().newKey(task.action().span());
+        expander.store(
+                new TaskCompiler.Assignment(
+                        key, Evaluable.of(new Value.Bool(true)), TaskCompiler.title(task.node(), task.action())),
+                task.conditions(),
+                forAllHosts,
+                task.place());
+        return key;
+    }
+
+    /** Returns the conditions that a host has not left the play or an enclosing role before this place. */
+    List<ConditionalInclude> notEnded(Place place) {
+        // A handler has the conditions of its flush.
+        return place.output().isHandler()
+                ? List.of()
+                : Stream.concat(
+                                playExits.stream(),
+                                place.roles().stream()
+                                        .flatMap(role -> roleExits.getOrDefault(role, List.of()).stream()))
+                        .toList();
+    }
+}

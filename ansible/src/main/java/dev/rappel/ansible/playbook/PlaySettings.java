@@ -1,0 +1,104 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Action;
+import dev.rappel.ansible.task.Coercion;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.vars.VariableStack;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.HostPattern;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.model.Strategy;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.value.YamlNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the keywords of a play that select and order its hosts. */
+record PlaySettings(YamlNode.Mapping node, StaticValues statics, VariableStack variables) {
+
+    /** The keywords that set a connection variable for the whole play. */
+    static final Map<String, String> CONNECTION = Map.of("remote_user", "ansible_user", "port", "ansible_port");
+
+    private static final Pattern BATCH = Pattern.compile("(\\d{1,9})(%?)");
+
+    HostPattern pattern(DiagnosticCollector problems) throws Refusal {
+        YamlNode hosts = Nodes.get(node, "hosts")
+                .orElseThrow(() -> new Refusal(Diagnostic.error(
+                                PlaybookErrorCode.PLAY_WITHOUT_HOSTS, "this play has no `hosts`", Nodes.start(node))
+                        .help("add `hosts: PATTERN`, or `hosts: all`")));
+        String text = String.join(",", statics.texts(hosts, variables));
+        return HostPattern.parse(text, (_, _) -> Nodes.start(hosts), problems)
+                .orElseThrow(() -> Refusal.malformed("invalid host pattern", Nodes.start(hosts)));
+    }
+
+    List<Host> ordered(List<Host> hosts) throws Refusal {
+        Optional<YamlNode> order = Nodes.get(node, "order");
+        List<Host> sorted =
+                hosts.stream().sorted(Comparator.comparing(Host::name)).toList();
+        return switch (order.isPresent() ? statics.text(order.get(), variables) : "inventory") {
+            case "inventory" -> hosts;
+            case "reverse_inventory" -> hosts.reversed();
+            case "sorted" -> sorted;
+            case "reverse_sorted" -> sorted.reversed();
+            default ->
+                throw Refusal.unsupported("this `order`", order.orElseThrow().span());
+        };
+    }
+
+    Strategy strategy() throws Refusal {
+        Optional<YamlNode> plugin = Nodes.get(node, "strategy");
+        // Lockstep is one of the orders that `free` allows.
+        if (plugin.isPresent()
+                && !Set.of("linear", "free", "host_pinned")
+                        .contains(Action.shortName(statics.text(plugin.get(), variables)))) {
+            throw Refusal.unsupported("this `strategy`", plugin.get().span());
+        }
+        List<Strategy.Batch> batches = new ArrayList<>();
+        for (YamlNode serial : Nodes.elements(node, "serial")) {
+            for (String size : statics.texts(serial, variables)) {
+                Matcher batch = BATCH.matcher(size.strip());
+                if (!batch.matches()) {
+                    throw Refusal.malformed("`serial` must be a number or a percentage", serial.span());
+                }
+                int number = Integer.parseInt(batch.group(1));
+                batches.add(
+                        batch.group(2).isEmpty()
+                                ? new Strategy.Batch.Count(number == 0 ? Integer.MAX_VALUE : number)
+                                : new Strategy.Batch.Percent(Math.min(number, 100)));
+            }
+        }
+        return new Strategy(
+                batches, Optional.empty(), Optional.empty(), Optional.empty(), 1, Duration.ZERO, false, List.of());
+    }
+
+    boolean flag(String keyword, boolean byDefault) throws Refusal {
+        Optional<YamlNode> value = Nodes.get(node, keyword);
+        return value.isEmpty()
+                ? byDefault
+                : Coercion.truth(statics.evaluate(value.get(), variables))
+                        .orElseThrow(() ->
+                                Refusal.malformed("`" + keyword + "` must be a boolean", Nodes.start(value.get())));
+    }
+
+    /** Returns the inventory with the play's login, which overrides the command line but not the inventory's own. */
+    Inventory withLogin(Inventory inventory) throws Refusal {
+        List<InventoryVariable> own = new ArrayList<>();
+        for (var keyword : CONNECTION.entrySet()) {
+            for (YamlNode value : Nodes.elements(node, keyword.getKey())) {
+                own.add(new InventoryVariable(keyword.getValue(), statics.evaluate(value, variables), value.span()));
+            }
+        }
+        return own.isEmpty() ? inventory : inventory.withDefaults(own);
+    }
+}

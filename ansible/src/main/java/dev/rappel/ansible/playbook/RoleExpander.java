@@ -1,0 +1,213 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.task.Coercion;
+import dev.rappel.ansible.task.Conditions;
+import dev.rappel.ansible.task.Keywords;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.task.TaskCompiler;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.playbook.model.ConditionalInclude;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Expands the uses of roles in one play. */
+final class RoleExpander {
+    private static final List<String> FROM = List.of("tasks_from", "handlers_from", "defaults_from", "vars_from");
+    private static final Set<String> ARGUMENTS =
+            Keywords.union(Set.copyOf(FROM), Set.of("name", "role", "public", "allow_duplicates", "rolespec_validate"));
+
+    /** Separates the name and the {@link #FROM} arguments in a {@link Selection}'s target. */
+    private static final String SEPARATOR = "\n";
+
+    private final TaskExpander expander;
+    private final RoleLoader loader;
+    private final HandlerDefinitions handlers;
+
+    /** The conditions that the earlier uses of a role have not run, by the use's identity. */
+    private final Map<List<Object>, List<ConditionalInclude>> notRunYet = new HashMap<>();
+
+    /** The identities of the uses that every host has run. */
+    private final Set<List<Object>> alreadyRun = new HashSet<>();
+
+    RoleExpander(TaskExpander expander, RoleLoader loader) {
+        this.expander = expander;
+        this.loader = loader;
+        this.handlers = new HandlerDefinitions(expander);
+    }
+
+    HandlerDefinitions handlers() {
+        return handlers;
+    }
+
+    /** Loads a play's {@code roles} and makes their variables visible to the whole play. */
+    List<RoleUse> load(List<YamlNode> entries, Place play) {
+        List<RoleUse> uses = new ArrayList<>();
+        for (YamlNode entry : entries) {
+            try {
+                RoleUse use = loader.load(entry, play);
+                play.variables().play().export(use.exportedDefaults(), use.exportedVars());
+                uses.add(use);
+            } catch (Refusal refusal) {
+                expander.playbook().problems().add(refusal.diagnostic());
+            }
+        }
+        return uses;
+    }
+
+    /** Expands one of a play's {@code roles}, or a dependency. */
+    void expand(RoleUse use, Place outer) {
+        expand(use, outer, use.allowsDuplicates(), true);
+    }
+
+    void importRole(Invocation task) throws Refusal {
+        task.rejectLoop();
+        task.action().allowOnly(ARGUMENTS);
+        YamlNode name = name(task);
+        Place place = task.place();
+        String target =
+                ((Value.Scalar) expander.statics().evaluate(target(task), task.node(), place.variables())).written();
+        RoleUse use = load(target, task, name);
+        if (flag(task, "public", true)) {
+            place.variables().play().export(use.exportedDefaults(), use.exportedVars());
+        }
+        expand(use, place, flag(task, "allow_duplicates", true), flag(task, "rolespec_validate", true));
+    }
+
+    void includeRole(Invocation task) throws Refusal {
+        task.action().allowOnly(Keywords.union(ARGUMENTS, Set.of("apply")));
+        YamlNode name = name(task);
+        Selection selection = expander.select(task, target(task));
+        Selection.Choices choices =
+                selection.choices(expander.statics(), task.place().variables(), List::of, true);
+        expander.store(selection, selection.expandedEntries(), task);
+        for (Selection.Choice choice : choices.all()) {
+            Place place = task.included(selection, choice);
+            selection.markExpanded(choice);
+            expander.attempt(place, name.span(), () -> {
+                RoleUse use = load(choice.target(), task, name);
+                if (flag(task, "public", false)) {
+                    Evaluable included = selection.isChosen(choice).toEvaluable();
+                    UnaryOperator<List<Layer>> once = layers ->
+                            layers.stream().map(layer -> layer.onlyIf(included)).toList();
+                    place.variables().play().export(once.apply(use.exportedDefaults()), once.apply(use.exportedVars()));
+                }
+                expand(use, place, flag(task, "allow_duplicates", true), flag(task, "rolespec_validate", true));
+            });
+        }
+    }
+
+    private static YamlNode name(Invocation task) throws Refusal {
+        Optional<YamlNode> alias = task.action().argument("role");
+        return alias.isPresent() ? alias.get() : task.required("name");
+    }
+
+    private static Evaluable target(Invocation task) throws Refusal {
+        List<Evaluable> parts = new ArrayList<>(List.of(Templates.of(name(task))));
+        FROM.forEach(argument -> parts.add(task.action()
+                .argument(argument)
+                .map(Templates::of)
+                .orElse(Evaluable.of(new Value.Text(RoleUse.EntryFiles.MAIN)))));
+        return Templates.sequence(parts)
+                .then((all, _) -> new Binding.Known(
+                        new Value.Text(StaticValues.flatten(all).collect(Collectors.joining(SEPARATOR)))));
+    }
+
+    private RoleUse load(String target, Invocation task, YamlNode name) throws Refusal {
+        List<String> parts = List.of(target.split(SEPARATOR, -1));
+        if (parts.size() != 1 + FROM.size()) {
+            throw Refusal.unsupported("a role or file name that is not a plain string", name.span());
+        }
+        RoleUse.EntryFiles files = new RoleUse.EntryFiles(parts.get(1), parts.get(2), parts.get(3), parts.get(4));
+        return loader.load(parts.getFirst(), files, task.node(), task.place(), name.span());
+    }
+
+    private boolean flag(Invocation task, String argument, boolean byDefault) throws Refusal {
+        Optional<YamlNode> node = task.action().argument(argument);
+        return node.isEmpty()
+                ? byDefault
+                : Coercion.truth(expander.statics()
+                                .evaluate(node.get(), task.place().variables()))
+                        .orElse(byDefault);
+    }
+
+    private void expand(RoleUse use, Place outer, boolean repeats, boolean validates) {
+        Place place = outer.inRole(use);
+        SourceSpan span = Nodes.start(use.entry());
+        use.dependencies().forEach(dependency -> expand(dependency, place));
+        expander.attempt(place, span, () -> {
+            Optional<Path> handlerFile = file(use, "handlers", use.entryFiles().handlers());
+            if (handlerFile.isPresent()) {
+                handlers.add(
+                        expander.playbook().files().list(handlerFile.get(), "handlers"),
+                        place.inFile(handlerFile.get()));
+            }
+            if (repeats || !alreadyRun.contains(use.identity())) {
+                List<ConditionalInclude> first =
+                        repeats ? List.of() : notRunYet.getOrDefault(use.identity(), List.of());
+                expandTasks(use, place.with(place.context().within(first)), validates);
+            }
+        });
+    }
+
+    private void expandTasks(RoleUse use, Place place, boolean validates) throws Refusal {
+        SourceSpan span = Nodes.start(use.entry());
+        List<JinjaExpression> conditions =
+                Conditions.of(place.context().keywords().all("when"));
+        Optional<Evaluable> check = validates ? RoleArguments.check(use, loader) : Optional.empty();
+        if (check.isPresent()) {
+            store("Check the arguments of " + use.role().name(), check.get(), conditions, place, span);
+        }
+        int before = expander.playbook().taskCount();
+        Optional<Path> file = file(use, "tasks", use.entryFiles().tasks());
+        if (file.isPresent()) {
+            expander.expand(file.get(), place, span);
+        }
+        if (expander.playbook().taskCount() == before || use.allowsDuplicates()) {
+            return;
+        }
+        if (conditions.isEmpty() && place.context().includes().isEmpty()) {
+            alreadyRun.add(use.identity());
+        } else {
+            String key =
+                    store("End of " + use.role().name(), Evaluable.of(new Value.Bool(true)), conditions, place, span);
+            notRunYet
+                    .computeIfAbsent(use.identity(), _ -> new ArrayList<>())
+                    .add(Marker.notReached(key, "the role has not run yet", span)
+                            .toInclude("first use"));
+        }
+    }
+
+    private String store(
+            String title, Evaluable value, List<JinjaExpression> conditions, Place place, SourceSpan span) {
+        String key = expander.playbook().newKey(span);
+        expander.store(
+                new TaskCompiler.Assignment(key, value, TaskExpander.title(title, span)), conditions, false, place);
+        return key;
+    }
+
+    /** Returns a file of the role, which may be missing only if it is the default one. */
+    private static Optional<Path> file(RoleUse use, String directory, String name) throws Refusal {
+        Optional<Path> file = use.role().file(directory, name);
+        if (file.isEmpty() && !name.equals(RoleUse.EntryFiles.MAIN)) {
+            throw new Refusal(
+                    YamlFiles.missing(use.role().path().resolve(directory) + "/" + name, Nodes.start(use.entry())));
+        }
+        return file;
+    }
+}

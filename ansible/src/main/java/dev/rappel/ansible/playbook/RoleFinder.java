@@ -1,0 +1,87 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.vars.AnsibleErrorCode;
+import dev.rappel.engine.playbook.read.AnsibleSettings;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.YamlNode;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds roles where Ansible searches for them, including those that {@code ansible-galaxy} has installed. */
+record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles files) {
+
+    /**
+     * @param user the role that depends on or includes it
+     * @param collections the collections that a short name may be in
+     */
+    Role find(String name, Optional<Role> user, List<String> collections, SourceSpan span) throws Refusal {
+        List<Path> directories = new ArrayList<>(List.of(playbookDirectory.resolve("roles")));
+        directories.addAll(settings.rolesPath());
+        user.ifPresent(role -> directories.add(YamlFiles.directoryOf(role.path())));
+        directories.addAll(List.of(playbookDirectory, Path.of("").toAbsolutePath()));
+        try {
+            Stream<String> prefixes = Stream.concat(user.flatMap(Role::collection).stream(), collections.stream());
+            Optional<Role> found = Stream.concat(Stream.of(name), prefixes.map(prefix -> prefix + "." + name))
+                    .flatMap(qualified -> inCollection(qualified, user).stream())
+                    .findFirst();
+            String expanded = name.replaceFirst("^~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home")));
+            return found.or(() -> directories.stream()
+                            .map(directory -> directory.resolve(expanded).normalize())
+                            .filter(Files::isDirectory)
+                            .findFirst()
+                            .map(path -> new Role(
+                                    path,
+                                    Path.of(expanded).isAbsolute() ? String.valueOf(path.getFileName()) : name,
+                                    Optional.empty())))
+                    .orElseThrow(() -> missing(name, directories, span));
+        } catch (InvalidPathException e) {
+            throw missing(name, directories, span);
+        }
+    }
+
+    private static Refusal missing(String name, List<Path> directories, SourceSpan span) {
+        return new Refusal(Diagnostic.error(AnsibleErrorCode.NO_SUCH_ROLE, "role `" + name + "` was not found", span)
+                .note("searched: "
+                        + directories.stream().map(Path::toString).distinct().collect(Collectors.joining(", ")))
+                .help("install it with `ansible-galaxy`, or add its directory to ANSIBLE_ROLES_PATH"));
+    }
+
+    private Optional<Role> inCollection(String qualified, Optional<Role> user) {
+        String[] parts = qualified.split("\\.", 3);
+        if (parts.length < 3 || qualified.contains("/")) {
+            return Optional.empty();
+        }
+        Stream<Path> installed = Stream.concat(
+                        Stream.of(playbookDirectory.resolve("collections")), settings.collectionsPath().stream())
+                .map(root -> root.endsWith("ansible_collections") ? root : root.resolve("ansible_collections"))
+                .map(root -> root.resolve(parts[0]).resolve(parts[1]));
+        Stream<Path> checkedOut = user.stream()
+                .map(role -> role.path().resolve("../..").normalize())
+                .filter(root -> isCheckoutOf(root, parts[0], parts[1]));
+        return Stream.concat(installed, checkedOut)
+                .map(collection -> collection.resolve("roles").resolve(parts[2].replace('.', '/')))
+                .filter(Files::isDirectory)
+                .findFirst()
+                .map(path -> new Role(path, parts[2], Optional.of(parts[0] + "." + parts[1])));
+    }
+
+    private boolean isCheckoutOf(Path root, String namespace, String name) {
+        try {
+            return files.document(root.resolve("galaxy.yml")).orElse(null) instanceof YamlNode.Mapping galaxy
+                    && Nodes.get(galaxy, "namespace").map(String::valueOf).equals(Optional.of(namespace))
+                    && Nodes.get(galaxy, "name").map(String::valueOf).equals(Optional.of(name));
+        } catch (Refusal unreadable) {
+            return false;
+        }
+    }
+}

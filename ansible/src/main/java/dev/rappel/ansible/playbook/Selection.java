@@ -1,0 +1,271 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.task.Conditions;
+import dev.rappel.ansible.task.Loop;
+import dev.rappel.ansible.vars.AnsibleErrorCode;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.VariableStack;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What a dynamic include chooses on each host.
+ *
+ * <p>The include is a task that evaluates its condition, loop and target once, and stores one entry per loop item. Every
+ * target that an item may have is expanded behind it, under the condition that it was chosen. The possible targets are
+ * evaluated when the playbook is read; where they depend on facts or results, they are guessed from the files that
+ * exist. A host that chooses anything else is refused.
+ */
+final class Selection {
+
+    /** The number of items that are expanded for a loop whose list is not known when the playbook is read. */
+    static final int MAX_UNKNOWN_ITEMS = 16;
+
+    private static final String TARGET = "target";
+    private static final String VARIABLES = "variables";
+
+    private final String key;
+    private final SourceSpan span;
+    private final Optional<Loop> loop;
+    private final List<JinjaExpression> when;
+    private final Evaluable target;
+    private final Set<Choice> expanded = new HashSet<>();
+
+    /**
+     * A target of one loop item.
+     *
+     * @param item the item's index
+     */
+    record Choice(int item, String target) {}
+
+    /**
+     * The possible choices.
+     *
+     * @param guessed those that no host is known to make
+     */
+    record Choices(SequencedSet<Choice> all, Set<Choice> guessed) {}
+
+    /** @param target evaluates to a string that identifies what is included */
+    Selection(String key, SourceSpan span, Optional<Loop> loop, List<JinjaExpression> when, Evaluable target) {
+        this.key = key;
+        this.span = span;
+        this.loop = loop;
+        this.when = when;
+        this.target = target;
+    }
+
+    String key() {
+        return key;
+    }
+
+    /** Returns the conditions that the engine evaluates. Those of a loop are evaluated per item, with the target. */
+    List<JinjaExpression> taskConditions() {
+        return loop.isPresent() ? List.of() : when;
+    }
+
+    /**
+     * Determines the possible choices, ordered by item.
+     *
+     * @param guesses returns the targets to expand for an item whose target is not known
+     * @param predictsEntries whether later templates may rely on the entries, regardless of the include's conditions
+     */
+    Choices choices(
+            StaticValues statics, VariableStack variables, Supplier<List<String>> guesses, boolean predictsEntries) {
+        Set<Choice> known = new LinkedHashSet<>();
+        Set<Integer> open = new TreeSet<>();
+        for (HostScope scope : statics.scopes(variables)) {
+            List<Binding> entries = predict(scope);
+            for (int item = 0; item < entries.size(); item++) {
+                if (entries.get(item) instanceof Binding.Known(Value entry)) {
+                    known.add(new Choice(item, targetOf(entry).orElseThrow()));
+                } else {
+                    open.add(item);
+                }
+            }
+            boolean itemsKnown = loop.isEmpty() || loop.get().items().evaluate(scope) instanceof Binding.Known;
+            if (predictsEntries && itemsKnown && list(entries).force() instanceof Binding.Known(Value all)) {
+                statics.predict(scope, key, all);
+            }
+        }
+        Set<Choice> guessed = new LinkedHashSet<>();
+        for (String guess : open.isEmpty() ? List.<String>of() : guesses.get()) {
+            open.forEach(item -> guessed.add(new Choice(item, guess)));
+        }
+        guessed.removeAll(known);
+        return new Choices(
+                Stream.concat(known.stream(), guessed.stream())
+                        .sorted(Comparator.comparingInt(Choice::item))
+                        .collect(Collectors.toCollection(LinkedHashSet::new)),
+                guessed);
+    }
+
+    private List<Binding> predict(HostScope scope) {
+        if (loop.isEmpty()) {
+            return List.of(entry(scope, new LinkedHashMap<>()));
+        }
+        Binding list = loop.get().items().evaluate(scope);
+        if (list instanceof Binding.Known(Value.ListValue(var items))) {
+            return IntStream.range(0, items.size())
+                    .mapToObj(index -> entry(scope, loop.get().variables(items, index)))
+                    .toList();
+        }
+        Binding any = target.then((name, _) -> entry(name, new LinkedHashMap<>()))
+                .evaluate(scope.withUnknown(loop.get().names()));
+        return Collections.nCopies(
+                list instanceof Binding.Unknown && !loop.get().isSingle() ? MAX_UNKNOWN_ITEMS : 1, any);
+    }
+
+    /** Records that the tasks for a choice follow the include. */
+    void markExpanded(Choice choice) {
+        expanded.add(choice);
+    }
+
+    /** Returns the value that the include's task stores. */
+    Evaluable entries() {
+        Evaluable single = scope -> list(List.of(entry(scope, new LinkedHashMap<>())));
+        return loop.<Evaluable>map(items -> scope -> entries(items, scope)).orElse(single);
+    }
+
+    /** Like {@link #entries}, but fails for a choice that is not expanded. */
+    Evaluable expandedEntries() {
+        return entries().then((entries, _) -> {
+            List<Value> all = entriesOf(entries);
+            for (int item = 0; item < all.size(); item++) {
+                Optional<String> chosen = targetOf(all.get(item));
+                if (chosen.isPresent() && !expanded.contains(new Choice(item, chosen.get()))) {
+                    return new Binding.Failed(notExpanded(item, chosen.get()));
+                }
+            }
+            return new Binding.Known(entries);
+        });
+    }
+
+    private Diagnostic notExpanded(int item, String chosen) {
+        return item >= MAX_UNKNOWN_ITEMS
+                ? AnsibleErrorCode.unsupported(
+                        "an include with more than " + MAX_UNKNOWN_ITEMS + " items that depend on facts or results",
+                        span)
+                : AnsibleErrorCode.unsupported(
+                                "including `" + chosen.lines().findFirst().orElse("") + "` here", span)
+                        .help(
+                                "it includes itself, or its name cannot be derived before the run: name it literally, with `when`");
+    }
+
+    private Binding entries(Loop items, HostScope scope) {
+        Evaluable condition = Conditions.all(when);
+        Binding list = items.items().evaluate(scope);
+        if (!(list instanceof Binding.Known(Value.ListValue(var values)))) {
+            boolean skipped =
+                    condition.evaluate(scope.withUnknown(items.names())) instanceof Binding.Known(Value.Bool holds)
+                            && !holds.truth();
+            return skipped ? list(List.of()) : list;
+        }
+        List<Binding> entries = new ArrayList<>();
+        for (int index = 0; index < values.size(); index++) {
+            SequencedMap<String, Value> variables = items.variables(values, index);
+            entries.add(condition
+                    .then((holds, _) -> holds instanceof Value.Bool bool && bool.truth()
+                            ? entry(scope, variables)
+                            : new Binding.Known(new Value.Nothing()))
+                    .evaluate(scope.with(variables)));
+        }
+        return list(entries);
+    }
+
+    private Binding entry(HostScope scope, SequencedMap<String, Value> variables) {
+        return target.then((name, _) -> entry(name, variables)).evaluate(scope.with(variables));
+    }
+
+    private static Binding entry(Value name, SequencedMap<String, Value> variables) {
+        SequencedMap<String, Value> fields = new LinkedHashMap<>();
+        fields.put(TARGET, name);
+        fields.put(VARIABLES, new Value.MapValue(variables));
+        return new Binding.Known(new Value.MapValue(fields));
+    }
+
+    private static Binding list(List<Binding> entries) {
+        return new Binding.Sequence(
+                entries.stream().<Supplier<Binding>>map(entry -> () -> entry).toList());
+    }
+
+    /** Returns the targets in a stored value, in order. */
+    static List<String> targets(Value stored) {
+        return entriesOf(stored).stream()
+                .flatMap(entry -> targetOf(entry).stream())
+                .toList();
+    }
+
+    private static List<Value> entriesOf(Value stored) {
+        return revealed(stored) instanceof Value.ListValue(var entries) ? entries : List.of();
+    }
+
+    private static Optional<Value> entryAt(Value stored, int item) {
+        return entriesOf(stored).stream().skip(item).findFirst();
+    }
+
+    private static Optional<String> targetOf(Value entry) {
+        return field(entry, TARGET).map(name -> ((Value.Scalar) revealed(name)).written());
+    }
+
+    private static Optional<Value> field(Value mapping, String name) {
+        return mapping instanceof Value.MapValue(var fields) ? Optional.ofNullable(fields.get(name)) : Optional.empty();
+    }
+
+    private static Value revealed(Value value) {
+        return value instanceof Value.Secret secret ? secret.reveal() : value;
+    }
+
+    /** Returns the condition that a host has made this choice. */
+    Marker isChosen(Choice choice) {
+        return new Marker(
+                key,
+                stored -> stored.flatMap(all -> entryAt(all, choice.item()))
+                        .flatMap(Selection::targetOf)
+                        .equals(Optional.of(choice.target())),
+                when.isEmpty()
+                        ? "included by " + span.at()
+                        : when.stream().map(JinjaExpression::text).collect(Collectors.joining(" and ")),
+                span,
+                when);
+    }
+
+    /** Returns the loop variables of the tasks for an item. */
+    Layer variables(int item) {
+        Map<String, Evaluable> variables = new HashMap<>();
+        for (String name : loop.map(Loop::names).orElse(List.of())) {
+            variables.put(
+                    name,
+                    scope -> scope.learned(key).orElse(null) instanceof Binding.Known(Value stored)
+                            ? entryAt(stored, item)
+                                    .flatMap(entry -> field(entry, VARIABLES))
+                                    .flatMap(all -> field(all, name))
+                                    .<Binding>map(Binding.Known::new)
+                                    .orElseGet(() -> new Binding.Undefined(name))
+                            : new Binding.Unknown(name));
+        }
+        return Layer.ofEvaluables(variables);
+    }
+}

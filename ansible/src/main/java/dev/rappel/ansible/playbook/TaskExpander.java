@@ -1,0 +1,234 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Action;
+import dev.rappel.ansible.task.Keywords;
+import dev.rappel.ansible.task.Loop;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.task.TaskCompiler;
+import dev.rappel.ansible.task.TaskContext;
+import dev.rappel.ansible.vars.AnsibleErrorCode;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.engine.playbook.model.TagSelection;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.playbook.read.PlaybookContext;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlErrorCode;
+import dev.rappel.engine.value.YamlNode;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Expands a play's lists of tasks, with their blocks, imports and includes. */
+final class TaskExpander {
+    private final PlaybookState playbook;
+    private final StaticValues statics;
+    private final TaskCompiler compiler;
+    private final MetaTasks meta;
+    private final TaskIncludes taskIncludes;
+    private final VariableIncludes variableIncludes;
+    private final RoleExpander roles;
+
+    /** @param rolls whether the play runs in batches */
+    TaskExpander(PlaybookState playbook, StaticValues statics, Path playbookDirectory, boolean rolls) {
+        PlaybookContext context = playbook.context();
+        this.playbook = playbook;
+        this.statics = statics;
+        this.compiler = new TaskCompiler(context.modules(), context.ansible().become(), statics);
+        this.meta = new MetaTasks(this, rolls);
+        this.taskIncludes = new TaskIncludes(this);
+        this.variableIncludes = new VariableIncludes(this);
+        this.roles = new RoleExpander(
+                this,
+                new RoleLoader(
+                        new RoleFinder(context.ansible(), playbookDirectory, playbook.files()),
+                        playbook.files(),
+                        statics));
+    }
+
+    PlaybookState playbook() {
+        return playbook;
+    }
+
+    StaticValues statics() {
+        return statics;
+    }
+
+    MetaTasks meta() {
+        return meta;
+    }
+
+    RoleExpander roles() {
+        return roles;
+    }
+
+    VariableIncludes variableIncludes() {
+        return variableIncludes;
+    }
+
+    /** A step of the expansion that may find something unsupported. */
+    @FunctionalInterface
+    interface Step {
+        void expand() throws Refusal;
+    }
+
+    /** Runs a step. If it is refused, a task takes its place that fails on the hosts that reach it. */
+    void attempt(Place place, SourceSpan span, Step step) {
+        try {
+            step.expand();
+        } catch (Refusal refusal) {
+            Diagnostic error = refusal.diagnostic().span().isPresent()
+                    ? refusal.diagnostic()
+                    : refusal.diagnostic().at(span);
+            boolean isBrokenFile = error.code() == AnsibleErrorCode.MALFORMED || error.code() instanceof YamlErrorCode;
+            if (isBrokenFile && !place.isGuess()) {
+                playbook.problems().add(error);
+            } else {
+                add(
+                        place,
+                        context -> compiler.refused(error, title("unsupported task", span), Optional.empty(), context));
+            }
+        }
+    }
+
+    void expand(List<YamlNode> nodes, Place place) {
+        for (YamlNode node : nodes) {
+            if (!playbook.isFull() && !Nodes.isNull(node)) {
+                attempt(place, Nodes.start(node), () -> expand(Nodes.mapping(node, "a task"), place));
+            }
+        }
+    }
+
+    /** Expands the tasks of a file. */
+    void expand(Path file, Place place, SourceSpan use) throws Refusal {
+        if (place.files().contains(file)) {
+            throw Refusal.unsupported("a file that includes itself", use);
+        }
+        expand(playbook.files().list(file, "tasks"), place.inFile(file));
+    }
+
+    static boolean isBlock(YamlNode.Mapping node) {
+        return Stream.of("block", "rescue", "always")
+                .anyMatch(key -> node.entry(key).isPresent());
+    }
+
+    private void expand(YamlNode.Mapping node, Place outer) throws Refusal {
+        Place place = outer.inside(node);
+        if (isBlock(node)) {
+            attempt(place, Nodes.start(node), () -> expandBlock(node, place));
+            return;
+        }
+        Action action = Action.of(node);
+        Invocation task = new Invocation(node, action, Loop.of(node, action.name()), outer, place);
+        attempt(place, action.span(), () -> {
+            switch (action.name()) {
+                case "import_tasks" -> taskIncludes.importTasks(task);
+                case "import_role" -> roles.importRole(task);
+                default -> {
+                    if (isSelected(place)) {
+                        expandSelected(task);
+                    }
+                }
+            }
+        });
+    }
+
+    private void expandBlock(YamlNode.Mapping node, Place place) throws Refusal {
+        Keywords.check(node, Keywords.OF_BLOCKS, "a block");
+        int before = playbook.taskCount();
+        expand(YamlFiles.list(Nodes.get(node, "block"), "tasks"), place);
+        for (String keyword : List.of("rescue", "always")) {
+            if (!Nodes.elements(node, keyword).isEmpty() && (playbook.taskCount() > before || isSelected(place))) {
+                throw Refusal.unsupported(
+                                "`" + keyword + "`",
+                                node.entry(keyword).orElseThrow().key().span())
+                        .help("a plan cannot show it, and a host that fails is rolled back instead");
+            }
+        }
+    }
+
+    private void expandSelected(Invocation task) throws Refusal {
+        switch (task.action().name()) {
+            case "include_tasks" -> taskIncludes.includeTasks(task);
+            case "include_role" -> roles.includeRole(task);
+            case "include_vars" -> variableIncludes.includeVars(task);
+            case "meta" -> meta.expand(task);
+            case "include" ->
+                throw Refusal.unsupported(
+                                "`include`, which ansible-core has removed,",
+                                task.action().span())
+                        .help("use `include_tasks` or `import_tasks`");
+            default -> add(task.place(), context -> compiler.compile(task.node(), task.action(), task.loop(), context));
+        }
+    }
+
+    /** Adds the task that gathers facts at the start of a play. */
+    void gatherFacts(Place place, SourceSpan span) {
+        YamlNode.Mapping node = new YamlNode.Mapping(
+                List.of(new YamlNode.Entry(Nodes.string("name", span), Nodes.string("Gather facts", span))), span);
+        add(place, context -> compiler.compile(node, Action.implicit("setup", span), Optional.empty(), context));
+    }
+
+    /** Whether the tags select a task. They do not apply to handlers. */
+    boolean isSelected(Place place) throws Refusal {
+        Set<String> tags = new HashSet<>();
+        for (YamlNode tag : place.context().keywords().all("tags")) {
+            try {
+                statics.texts(tag, place.variables()).stream()
+                        .flatMap(text -> Arrays.stream(text.split(",")))
+                        .forEach(name -> tags.add(name.strip()));
+            } catch (Refusal unknown) {
+                if (!playbook.context().tags().equals(TagSelection.ALL)) {
+                    throw unknown;
+                }
+            }
+        }
+        return playbook.selects(tags) || place.output().isHandler();
+    }
+
+    /** Adds a task that stores a value under a key. */
+    void store(TaskCompiler.Assignment assignment, List<JinjaExpression> when, boolean runOnce, Place place) {
+        add(place, context -> compiler.assignment(assignment, when, runOnce, context));
+    }
+
+    /** Adds the task of a dynamic include. */
+    void store(Selection selection, Evaluable entries, Invocation task) throws Refusal {
+        Optional<YamlNode> register = Nodes.get(task.node(), "register");
+        if (register.isPresent()) {
+            throw Refusal.unsupported(
+                    "`register` on `" + task.action().name() + "`",
+                    register.get().span());
+        }
+        store(
+                new TaskCompiler.Assignment(selection.key(), entries, TaskCompiler.title(task.node(), task.action())),
+                selection.taskConditions(),
+                compiler.isTrue("run_once", task.place().context())
+                        && task.action().name().equals("include_vars"),
+                task.place());
+    }
+
+    /** @param target evaluates to a string that identifies what the task includes */
+    Selection select(Invocation task, Evaluable target) {
+        SourceSpan span = task.action().span();
+        return new Selection(playbook.newKey(span), span, task.loop(), task.conditions(), target);
+    }
+
+    private void add(Place place, Function<TaskContext, Task> builder) {
+        Task task = builder.apply(place.context().within(meta.notEnded(place)));
+        playbook.count(task);
+        place.output().add(task);
+    }
+
+    static TemplatedValue title(String text, SourceSpan span) {
+        return new TemplatedValue.Known(new Value.Text(text), span);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/** Expands {@code import_tasks} and {@code include_tasks}. */
+record TaskIncludes(TaskExpander expander) {
+
+    void importTasks(Invocation task) throws Refusal {
+        expander.expand(importedFile(task), task.place(), task.action().span());
+    }
+
+    Path importedFile(Invocation task) throws Refusal {
+        task.rejectLoop();
+        task.action().allowOnly(Set.of("file"));
+        return find(expander.statics().text(task.required("file"), task.place().variables()), task, true);
+    }
+
+    void includeTasks(Invocation task) throws Refusal {
+        task.action().allowOnly(Set.of("file", "apply"));
+        YamlNode name = task.required("file");
+        String written = Nodes.text(name, "the name of a file");
+        if (task.loop().isEmpty() && task.conditions().isEmpty() && !Templates.containsTemplate(name)) {
+            expander.expand(find(written, task, false), task.included(), name.span());
+            return;
+        }
+        Selection selection = expander.select(task, Templates.of(name).thenRevealed((value, _) -> {
+            try {
+                return new Binding.Known(new Value.Text(find(
+                                value instanceof Value.Scalar text ? text.written() : "", task, false)
+                        .toString()));
+            } catch (Refusal missing) {
+                return new Binding.Failed(missing.diagnostic());
+            }
+        }));
+        Selection.Choices choices =
+                selection.choices(expander.statics(), task.place().variables(), () -> guesses(written, task), true);
+        expander.store(selection, selection.expandedEntries(), task);
+        for (Selection.Choice choice : choices.all()) {
+            Place place =
+                    task.included(selection, choice).guessed(choices.guessed().contains(choice));
+            selection.markExpanded(choice);
+            expander.attempt(place, name.span(), () -> expander.expand(Path.of(choice.target()), place, name.span()));
+        }
+    }
+
+    private static Path find(String name, Invocation task, boolean isImport) throws Refusal {
+        return YamlFiles.find(task.place().taskDirectories(isImport), name)
+                .orElseThrow(
+                        () -> new Refusal(YamlFiles.missing(name, task.action().span())));
+    }
+
+    private static List<String> guesses(String name, Invocation task) {
+        Place place = task.place();
+        if (place.isGuess() && FileGuesses.matchesAnyFile(name)) {
+            return List.of(); // Otherwise, such files would be expanded in every possible order.
+        }
+        return FileGuesses.matching(name, place.taskDirectories(false).subList(0, 1)).stream()
+                .filter(file -> !place.files().contains(file))
+                .map(Path::toString)
+                .toList();
+    }
+}

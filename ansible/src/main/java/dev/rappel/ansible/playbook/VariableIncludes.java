@@ -1,0 +1,196 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.ansible.task.Action;
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.task.TaskCompiler;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Expands {@code include_vars}, and the {@code vars_files} whose names depend on the host. */
+record VariableIncludes(TaskExpander expander) {
+    private static final int MAX_DEPTH = 10;
+
+    /** Separates the files of a directory in a {@link Selection}'s target. */
+    private static final String SEPARATOR = "\n";
+
+    void includeVars(Invocation task) throws Refusal {
+        Action action = task.action();
+        action.allowOnly(Set.of("file", "dir", "name"));
+        if (task.place()
+                        .context()
+                        .keywords()
+                        .get("ignore_errors")
+                        .filter(flag -> !Nodes.is(flag, false))
+                        .isPresent()
+                || Nodes.get(task.node(), "failed_when").isPresent()) {
+            throw Refusal.unsupported("ignoring the errors of `include_vars`", action.span())
+                    .help("use `with_first_found` with `skip: true`");
+        }
+        Optional<YamlNode> directory = action.argument("dir");
+        YamlNode name = directory.isPresent() ? directory.get() : task.required("file");
+        Optional<YamlNode> namespace = action.argument("name");
+        Selection selection = expander.select(task, target(name, task.place().searchPath(), directory.isPresent()));
+        Layer layer = layer(
+                selection,
+                name,
+                namespace.isPresent()
+                        ? Optional.of(expander.statics()
+                                .text(namespace.get(), task.place().variables()))
+                        : Optional.empty(),
+                task.place(),
+                task.conditions().isEmpty() && task.place().context().includes().isEmpty());
+        expander.store(selection, selection.entries(), task);
+        expander.playbook().variables().addIncluded(layer);
+    }
+
+    /** Adds one of a play's {@code vars_files} that each host chooses once its facts are gathered. */
+    void includeVarsFile(YamlNode name, Place place) {
+        Selection selection = new Selection(
+                expander.playbook().newKey(name.span()),
+                name.span(),
+                Optional.empty(),
+                List.of(),
+                target(name, place.searchPath(), false));
+        Layer layer = layer(selection, name, Optional.empty(), place, true);
+        expander.store(
+                new TaskCompiler.Assignment(
+                        selection.key(), selection.entries(), TaskExpander.title("vars_files", name.span())),
+                List.of(),
+                false,
+                place);
+        place.variables().play().add(layer);
+    }
+
+    /** Returns the first of one or more names that is a variable file. */
+    static Optional<Path> find(List<String> names, List<Path> searchPath) {
+        return names.stream()
+                .flatMap(name -> LocalFiles.find(searchPath, "vars", name).stream())
+                .findFirst();
+    }
+
+    private Evaluable target(YamlNode name, List<Path> searchPath, boolean isDirectory) {
+        return Templates.of(name).thenRevealed((value, _) -> {
+            List<String> names = StaticValues.flatten(value).toList();
+            try {
+                Path found = find(names, searchPath)
+                        .orElseThrow(
+                                () -> new Refusal(YamlFiles.missing(String.join("` or `", names), Nodes.start(name))));
+                List<Path> files = isDirectory ? YamlFiles.under(found, MAX_DEPTH) : List.of(found);
+                for (Path file : files) {
+                    Layer _ = expander.playbook().files().variables(file);
+                }
+                return new Binding.Known(
+                        new Value.Text(files.stream().map(Path::toString).collect(Collectors.joining(SEPARATOR))));
+            } catch (Refusal unreadable) {
+                return new Binding.Failed(unreadable.diagnostic());
+            }
+        });
+    }
+
+    private Layer layer(
+            Selection selection, YamlNode name, Optional<String> namespace, Place place, boolean unconditional) {
+        List<Path> directories = place.role().isPresent()
+                ? List.of(
+                        place.role().get().role().path().resolve("vars"),
+                        place.role().get().role().path())
+                : List.of(place.playbookDirectory().resolve("vars"), place.playbookDirectory());
+        Supplier<List<String>> guesses = () -> YamlNodes.scalars(name)
+                .flatMap(one -> FileGuesses.matching(
+                        one.text(),
+                        FileGuesses.matchesAnyFile(one.text()) && !one.text().contains("/")
+                                ? directories.subList(0, 1)
+                                : directories)
+                        .stream())
+                .map(Path::toString)
+                .toList();
+        List<String> possible =
+                selection.choices(expander.statics(), place.variables(), guesses, unconditional).all().stream()
+                        .map(Selection.Choice::target)
+                        .distinct()
+                        .toList();
+        return new Included(
+                selection.key(), namespace, possible, expander.playbook().files());
+    }
+
+    /**
+     * The variables of the files that a host has chosen.
+     *
+     * @param possible the targets that it may choose, whose variables are unknown until it has
+     */
+    private record Included(String key, Optional<String> namespace, List<String> possible, YamlFiles files)
+            implements Layer {
+
+        @Override
+        public Optional<Binding> find(String name, HostScope scope) {
+            if (namespace.filter(own -> !own.equals(name)).isPresent()) {
+                return Optional.empty();
+            }
+            return scope.learned(key).flatMap(chosen -> {
+                if (!(chosen instanceof Binding.Known(Value stored))) {
+                    boolean mayDefine = namespace.isPresent()
+                            || layers(possible)
+                                    .anyMatch(layer -> layer.names(scope).contains(name));
+                    return Optional.<Binding>of(new Binding.Unknown(name)).filter(_ -> mayDefine);
+                }
+                List<String> targets = Selection.targets(stored);
+                if (namespace.isEmpty() || targets.isEmpty()) {
+                    return find(targets, name, scope);
+                }
+                List<String> last = List.of(targets.getLast());
+                return Optional.of(new Binding.Mapping(
+                        entry -> find(last, entry, scope).orElseGet(() -> new Binding.Undefined(entry)),
+                        () -> names(last, scope)));
+            });
+        }
+
+        @Override
+        public Collection<String> names(HostScope scope) {
+            return namespace
+                    .map(List::of)
+                    .orElseGet(() -> names(
+                            scope.learned(key).orElse(null) instanceof Binding.Known(Value stored)
+                                    ? Selection.targets(stored)
+                                    : possible,
+                            scope));
+        }
+
+        private List<String> names(List<String> targets, HostScope scope) {
+            return layers(targets)
+                    .flatMap(layer -> layer.names(scope).stream())
+                    .distinct()
+                    .toList();
+        }
+
+        private Optional<Binding> find(List<String> targets, String name, HostScope scope) {
+            return layers(targets).toList().reversed().stream()
+                    .flatMap(layer -> layer.find(name, scope).stream())
+                    .findFirst();
+        }
+
+        private Stream<Layer> layers(List<String> targets) {
+            return targets.stream().flatMap(String::lines).flatMap(file -> {
+                try {
+                    return Stream.of(files.variables(Path.of(file)));
+                } catch (Refusal unreadable) {
+                    return Stream.empty(); // The task fails on a host that chooses this file.
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dev.rappel.ansible.playbook;
+
+import dev.rappel.ansible.task.Nodes;
+import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.VariableFile;
+import dev.rappel.engine.inventory.VaultDetector;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.SourceTextReader;
+import dev.rappel.engine.value.Vault;
+import dev.rappel.engine.value.YamlErrorCode;
+import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Loads and caches the YAML files of a playbook and its roles. Thread-safe, since {@code include_vars} loads late. */
+final class YamlFiles {
+    static final List<String> EXTENSIONS = List.of(".yml", ".yaml", ".json");
+
+    private final Vault vault = Vault.current();
+    private final Consumer<Path> onLoad;
+    private final Map<Path, Loaded<Optional<YamlNode>>> documents = new ConcurrentHashMap<>();
+    private final Map<Path, Loaded<Variables>> variables = new ConcurrentHashMap<>();
+
+    private record Variables(List<InventoryVariable> definitions, Layer layer) {}
+
+    private record Loaded<T>(T content, DiagnosticCollector problems) {
+        T get() throws Refusal {
+            for (Diagnostic problem : problems.sorted()) {
+                // As in Ansible, the last of two equal keys wins.
+                if (problem.severity() == Diagnostic.Severity.ERROR && problem.code() != YamlErrorCode.DUPLICATE_KEY) {
+                    throw new Refusal(problem);
+                }
+            }
+            return content;
+        }
+    }
+
+    YamlFiles(Consumer<Path> onLoad) {
+        this.onLoad = onLoad;
+    }
+
+    /** Returns the file's content; empty if it has none. */
+    Optional<YamlNode> document(Path file) throws Refusal {
+        return documents
+                .computeIfAbsent(
+                        file,
+                        _ -> load(
+                                file,
+                                problems -> new SourceTextReader()
+                                        .read(file, problems)
+                                        .flatMap(source -> parse(source, problems))))
+                .get();
+    }
+
+    Optional<YamlNode> document(SourceText source, Path file) throws Refusal {
+        return load(file, problems -> parse(source, problems)).get();
+    }
+
+    private static Optional<YamlNode> parse(SourceText source, DiagnosticCollector problems) {
+        return VaultDetector.isClear(source, problems)
+                ? YamlReader.read(source, YamlReader.Dialect.VARIABLES, problems)
+                        .filter(root -> !Nodes.isNull(root))
+                : Optional.empty();
+    }
+
+    /** Returns the elements of a file that must hold a list. */
+    List<YamlNode> list(Path file, String what) throws Refusal {
+        return list(document(file), what);
+    }
+
+    static List<YamlNode> list(Optional<YamlNode> root, String what) throws Refusal {
+        if (root.isPresent() && !(root.get() instanceof YamlNode.Sequence)) {
+            throw Refusal.malformed("expected a list of " + what, Nodes.start(root.get()));
+        }
+        return root.map(Nodes::elements).orElse(List.of());
+    }
+
+    Layer variables(Path file) throws Refusal {
+        return variableFile(file).layer();
+    }
+
+    List<InventoryVariable> definitions(Path file) throws Refusal {
+        return variableFile(file).definitions();
+    }
+
+    private Variables variableFile(Path file) throws Refusal {
+        return variables
+                .computeIfAbsent(
+                        file,
+                        _ -> load(file, problems -> {
+                            List<InventoryVariable> definitions = VariableFile.read(file, problems);
+                            return new Variables(definitions, Layer.of(definitions));
+                        }))
+                .get();
+    }
+
+    /** Returns the {@code vars} of a play, role, block or task. */
+    static Layer variables(YamlNode.Mapping owner) throws Refusal {
+        return Layer.of(definitions(owner));
+    }
+
+    static List<InventoryVariable> definitions(YamlNode.Mapping owner) throws Refusal {
+        Optional<YamlNode> vars = Nodes.get(owner, "vars");
+        return vars.isEmpty() ? List.of() : definitionsIn(Nodes.mapping(vars.get(), "`vars`"));
+    }
+
+    static List<InventoryVariable> definitionsIn(YamlNode.Mapping variables) throws Refusal {
+        DiagnosticCollector problems = new DiagnosticCollector();
+        return new Loaded<>(VariableFile.variables(variables, problems), problems).get();
+    }
+
+    private <T> Loaded<T> load(Path file, Function<DiagnosticCollector, T> reader) {
+        onLoad.accept(file);
+        DiagnosticCollector problems = new DiagnosticCollector();
+        return new Loaded<>(vault.whileUnlocked(() -> reader.apply(problems)), problems);
+    }
+
+    /** Returns the YAML files in a directory, sorted by path. */
+    static List<Path> under(Path directory, int depth) {
+        try (Stream<Path> files = Files.walk(directory, depth, FileVisitOption.FOLLOW_LINKS)) {
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> EXTENSIONS.stream().anyMatch(file.toString()::endsWith))
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException missing) {
+            return List.of();
+        }
+    }
+
+    /** Returns the first of the directories that has the file. */
+    static Optional<Path> find(List<Path> directories, String name) {
+        try {
+            return directories.stream()
+                    .map(directory -> directory.resolve(name).normalize())
+                    .filter(Files::isRegularFile)
+                    .findFirst();
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
+    static Diagnostic missing(String name, SourceSpan span) {
+        return Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "file `" + name + "` does not exist", span);
+    }
+
+    static Path directoryOf(Path file) {
+        return file.resolveSibling("");
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Reads Ansible's playbooks and roles into the engine's model. Plays, roles, blocks, includes and handlers are expanded
+ * into one list of tasks before any host is contacted, so that a plan, its run and a resumed run number them alike.
+ */
+@NullMarked
+package dev.rappel.ansible.playbook;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,70 @@
+package dev.rappel.ansible.task;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.jinja.JinjaTemplate;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.value.EmbeddedPosition;
+import dev.rappel.engine.value.UntypedDecoder;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.YamlNode;
+import java.util.List;
+
+/** Compiles {@code when} and the other keywords that hold conditions or booleans. */
+public final class Conditions {
+
+    private Conditions() {}
+
+    public static List<JinjaExpression> of(List<YamlNode> conditions) {
+        return conditions.stream()
+                .map(node -> JinjaExpression.condition(compile(node), node))
+                .toList();
+    }
+
+    /** Returns whether all conditions are true. Evaluation stops at the first one that is false. */
+    public static Evaluable all(List<JinjaExpression> conditions) {
+        return scope -> {
+            Binding result = new Binding.Known(new Value.Bool(true));
+            for (JinjaExpression condition : conditions) {
+                Binding one = condition.evaluable().evaluate(scope);
+                if (!(one instanceof Binding.Known(Value.Bool holds))) {
+                    result = result instanceof Binding.Known ? one : result;
+                } else if (!holds.truth()) {
+                    return result instanceof Binding.Unknown || result instanceof Binding.Known ? one : result;
+                }
+            }
+            return result;
+        };
+    }
+
+    /** Compiles a keyword such as {@code no_log}, which is a boolean or a template that yields one. */
+    public static JinjaExpression flag(YamlNode node) {
+        return JinjaExpression.of(revealed(Coercion.to(ValueType.Simple.BOOL, Templates.of(node)), node), node);
+    }
+
+    private static Evaluable compile(YamlNode node) {
+        Value value = UntypedDecoder.fromNode(node);
+        if (!(node instanceof YamlNode.Scalar scalar) || !(value instanceof Value.Text)) {
+            return revealed(Evaluable.of(value), node);
+        }
+        return revealed(
+                Templates.compile(JinjaTemplate.Kind.CONDITION, scalar.text(), EmbeddedPosition.of(scalar)), node);
+    }
+
+    /** Requires a boolean, which is not secret even if it depends on a secret. */
+    private static Evaluable revealed(Evaluable condition, YamlNode node) {
+        return condition.then((value, _) -> {
+            Value plain = value instanceof Value.Secret secret ? secret.reveal() : value;
+            return plain instanceof Value.Bool
+                    ? new Binding.Known(plain)
+                    : new Binding.Failed(Diagnostic.error(
+                            JinjaErrorCode.BAD_VALUE,
+                            "expected a boolean, found " + UntypedDecoder.describe(value),
+                            Nodes.start(node)));
+        });
+    }
+}

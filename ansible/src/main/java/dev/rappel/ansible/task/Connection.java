@@ -1,0 +1,139 @@
+package dev.rappel.ansible.task;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.inventory.ConnectionSettings;
+import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.YamlNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compiles where a task runs and as which user. */
+public final class Connection {
+    private static final Value LOCALHOST = new Value.Text("localhost");
+    private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh");
+    private static final Set<String> PER_TASK = Set.of("ansible_become", "ansible_become_user");
+
+    private Connection() {}
+
+    /** Refuses a variable that would change a host's connection in the middle of a run. */
+    public static void rejectChange(YamlNode.Entry variable) throws Refusal {
+        String name = variable.key().text();
+        if (ConnectionSettings.VARIABLES.contains(name) && !PER_TASK.contains(name)) {
+            throw Refusal.unsupported(
+                            "setting `" + name + "` during a play",
+                            variable.key().span())
+                    .help("a run uses one connection to each host: set it in the inventory");
+        }
+    }
+
+    /** Returns the host that the task is delegated to; it evaluates to null or {@code omit} where there is none. */
+    static Optional<JinjaExpression> delegate(Action action, Keywords keywords) throws Refusal {
+        boolean local = action.isLocal();
+        Optional<YamlNode> connection = keywords.get("connection");
+        for (YamlNode variables : keywords.all("vars")) {
+            for (YamlNode.Entry variable : Nodes.mapping(variables, "`vars`").entries()) {
+                if (variable.key().text().equals("ansible_connection")) {
+                    connection = Optional.of(variable.value());
+                } else {
+                    rejectChange(variable);
+                }
+            }
+        }
+        if (connection.isPresent()) {
+            String name = Action.shortName(Nodes.text(connection.get(), "`connection`"));
+            if (!name.equals("local") && !SSH.contains(name)) {
+                throw Refusal.unsupported(
+                        "the connection `" + name + "`", connection.get().span());
+            }
+            local |= name.equals("local");
+        }
+        if (local) {
+            return Optional.of(JinjaExpression.of(Evaluable.of(LOCALHOST), Nodes.string("localhost", action.span())));
+        }
+        return keywords.get("delegate_to")
+                .map(node -> JinjaExpression.of(
+                        Coercion.to(ValueType.Simple.TEXT, Templates.of(node))
+                                .then((host, _) -> new Binding.Known(
+                                        host.equals(new Value.Text("")) ? new Value.Nothing() : revealed(host))),
+                        node));
+    }
+
+    /**
+     * Returns the user that the task runs as, or null for the login user. As in Ansible, a variable overrides a keyword,
+     * which overrides the command line.
+     */
+    static JinjaExpression user(
+            Keywords keywords, Optional<JinjaExpression> delegate, boolean byDefault, SourceSpan span) throws Refusal {
+        for (String keyword : List.of("become_exe", "become_flags", "become_method", "remote_user", "port")) {
+            Optional<YamlNode> value = keywords.get(keyword);
+            if (value.isPresent()
+                    && !Action.shortName(Nodes.text(value.get(), "`" + keyword + "`"))
+                            .equals("sudo")) {
+                throw Refusal.unsupported("this `" + keyword + "`", value.get().span())
+                        .help("a run uses one login on each host, and sudo to change the user");
+            }
+        }
+        Optional<Evaluable> become = keywords.get("become").map(Templates::of);
+        Optional<Evaluable> user = keywords.get("become_user").map(Templates::of);
+        Evaluable evaluable = scope -> {
+            HostScope target = delegate.map(to -> to.evaluable().evaluate(scope))
+                    .flatMap(to ->
+                            to instanceof Binding.Known(Value.Text(String name)) ? scope.on(name) : Optional.empty())
+                    .orElse(scope);
+            Evaluable wanted = setting("ansible_become", become, new Value.Bool(byDefault), target);
+            return wanted.then((value, _) -> Coercion.truth(revealed(value))
+                            .map(truth -> !truth
+                                    ? new Binding.Omitted()
+                                    : setting("ansible_become_user", user, new Value.Text("root"), target)
+                                            .then((name, _) -> new Binding.Known(revealed(name)))
+                                            .evaluate(scope))
+                            .orElseGet(() -> new Binding.Failed(
+                                    Diagnostic.error(JinjaErrorCode.BAD_VALUE, "`become` must be a boolean"))))
+                    .evaluate(scope);
+        };
+        return JinjaExpression.of(
+                evaluable,
+                Nodes.string(
+                        "become", keywords.get("become").map(YamlNode::span).orElse(span)));
+    }
+
+    private static Evaluable setting(String variable, Optional<Evaluable> keyword, Value fallback, HostScope target) {
+        return scope -> {
+            Binding value = target.lookup(variable);
+            // Before the run, any variable may be unknown because some task could set it.
+            boolean defined = value instanceof Binding.Known || value instanceof Binding.Failed;
+            boolean isOption = target.inventoryVariables()
+                    .find(variable)
+                    .filter(found -> found.origin().kind() == VariableOrigin.Kind.COMMAND_LINE
+                            && value.equals(new Binding.Known(found.variable().value())))
+                    .isPresent();
+            if (defined && !isOption) {
+                return value;
+            }
+            Binding own = keyword.map(given -> given.evaluate(scope)).orElseGet(Binding.Omitted::new);
+            if (!(own instanceof Binding.Omitted)) {
+                return own;
+            }
+            return defined
+                    ? value
+                    : new Binding.Known(target.inventoryVariables()
+                            .value(variable)
+                            .filter(_ -> value instanceof Binding.Unknown)
+                            .orElse(fallback));
+        };
+    }
+
+    private static Value revealed(Value value) {
+        return value instanceof Value.Secret secret ? secret.reveal() : value;
+    }
+}

@@ -1,0 +1,80 @@
+package dev.rappel.ansible.task;
+
+import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.value.YamlNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The keywords that apply to a task: its own, and those of the enclosing play, roles, imports and blocks.
+ *
+ * @param sources the mappings that have the keywords, outermost first
+ */
+public record Keywords(List<YamlNode.Mapping> sources) {
+
+    public static final Keywords NONE = new Keywords(List.of());
+
+    /** The keywords that plays, roles, blocks and tasks have in common. */
+    public static final Set<String> COMMON = words("""
+        any_errors_fatal become become_exe become_flags become_method become_user check_mode collections connection
+        debugger diff environment ignore_errors ignore_unreachable module_defaults name no_log port remote_user run_once
+        tags throttle timeout vars""");
+
+    public static final Set<String> OF_ROLES = union(COMMON, words("delegate_facts delegate_to when"));
+
+    public static final Set<String> OF_BLOCKS = union(OF_ROLES, words("always block notify rescue"));
+
+    static final Set<String> OF_TASKS = union(OF_ROLES, words("""
+        args async changed_when delay failed_when listen loop loop_control notify poll register retries until"""));
+
+    public Keywords {
+        sources = List.copyOf(sources);
+    }
+
+    public static Set<String> words(String text) {
+        return Set.of(text.strip().split("\\s+"));
+    }
+
+    public static Set<String> union(Set<String> some, Set<String> others) {
+        return Stream.concat(some.stream(), others.stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    static boolean isTaskKeyword(String key) {
+        return OF_TASKS.contains(key) || key.startsWith("with_");
+    }
+
+    /** Rejects the keys that are not in the given set. */
+    public static void check(YamlNode.Mapping mapping, Set<String> allowed, String owner) throws Refusal {
+        for (YamlNode.Entry entry : mapping.entries()) {
+            if (!allowed.contains(entry.key().text())) {
+                Refusal unknown = Refusal.malformed(
+                        "`" + entry.key() + "` is not a keyword of " + owner,
+                        entry.key().span());
+                throw DidYouMean.question(entry.key().text(), allowed)
+                        .map(unknown::help)
+                        .orElse(unknown);
+            }
+        }
+    }
+
+    public Keywords with(YamlNode.Mapping inner) {
+        return new Keywords(Stream.concat(sources.stream(), Stream.of(inner)).toList());
+    }
+
+    /** Returns the innermost value of a keyword. */
+    public Optional<YamlNode> get(String keyword) {
+        return sources.reversed().stream()
+                .flatMap(source -> Nodes.get(source, keyword).stream())
+                .findFirst();
+    }
+
+    /** Returns the elements of a keyword that accumulates, such as {@code when}, outermost first. */
+    public List<YamlNode> all(String keyword) {
+        return sources.stream()
+                .flatMap(source -> Nodes.elements(source, keyword).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.rappel.ansible.task;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.engine.inventory.VaultDetector;
+import dev.rappel.engine.module.ModuleUseErrorCode;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/** Resolves the {@code src} of a module that reads a file on the controller. */
+public final class LocalSource {
+
+    /** The arguments of {@code template} that control the rendering. */
+    static final Set<String> TEMPLATE_OPTIONS = Keywords.words("""
+        trim_blocks lstrip_blocks newline_sequence output_encoding block_start_string block_end_string
+        variable_start_string variable_end_string comment_start_string comment_end_string""");
+
+    private LocalSource() {}
+
+    /** Returns the directories that a task searches for local files, ending with that of the playbook. */
+    public static List<Path> searchPath(HostScope scope) {
+        return scope.lookup("ansible_search_path") instanceof Binding.Known(Value.ListValue(var directories))
+                ? directories.stream()
+                        .map(directory -> Path.of(((Value.Scalar) directory).written()))
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * Returns the absolute path of a file, or the first place where it is expected. A trailing slash is kept.
+     *
+     * @param isRemote whether the file is on the host instead, in which case the name is returned as it is
+     */
+    static Evaluable path(Evaluable name, String subdirectory, Evaluable isRemote) {
+        return name.thenRevealed((value, scope) -> isRemote.then((remote, _) -> {
+                    if (!(value instanceof Value.Text(String text))
+                            || text.isEmpty()
+                            || Coercion.truth(remote).orElse(false)) {
+                        return new Binding.Known(value);
+                    }
+                    try {
+                        List<Path> searchPath = searchPath(scope);
+                        Path file = LocalFiles.find(searchPath, subdirectory, text)
+                                .orElseGet(() -> searchPath
+                                        .getFirst()
+                                        .resolve(subdirectory)
+                                        .resolve(text));
+                        return new Binding.Known(
+                                new Value.Text(file.toAbsolutePath().normalize() + (text.endsWith("/") ? "/" : "")));
+                    } catch (InvalidPathException e) {
+                        return new Binding.Failed(
+                                Diagnostic.error(ModuleUseErrorCode.LOCAL_FILE, "`src` is not a valid path"));
+                    }
+                })
+                .evaluate(scope));
+    }
+
+    /** Returns the text of a template. */
+    static Evaluable rendered(Evaluable path, Evaluable options, SourceSpan span) {
+        return path.thenRevealed((name, scope) -> options.then((given, _) -> {
+                    if (!(name instanceof Value.Text(String text)) || !Files.isRegularFile(Path.of(text))) {
+                        return new Binding.Failed(Diagnostic.error(
+                                ModuleUseErrorCode.LOCAL_FILE,
+                                "the template " + (name instanceof Value.Text(String missing) ? missing + " " : "")
+                                        + "does not exist",
+                                span));
+                    }
+                    LocalFiles files = scope.context().files();
+                    Binding result =
+                            files.render(Path.of(text), scope.context(), ((Value.MapValue) given).fields(), span);
+                    if (result instanceof Binding.Unknown) {
+                        files.template(Path.of(text), new DiagnosticCollector()).ifPresent(scope::probe);
+                    }
+                    return result;
+                })
+                .evaluate(scope));
+    }
+
+    /** Returns the plaintext of a file that is encrypted, and null for any other file. */
+    static Evaluable decrypted(Evaluable path, Evaluable isRemote, SourceSpan span) {
+        return path.then((name, scope) -> isRemote.then((remote, _) -> {
+                    Value plain = name instanceof Value.Secret secret ? secret.reveal() : name;
+                    return plain instanceof Value.Text(String text)
+                                    && !Coercion.truth(remote).orElse(false)
+                                    && VaultDetector.isEncrypted(Path.of(text))
+                            ? scope.context().files().text(Path.of(text), span)
+                            : new Binding.Known(new Value.Nothing());
+                })
+                .evaluate(scope));
+    }
+}

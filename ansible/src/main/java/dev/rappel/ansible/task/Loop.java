@@ -1,0 +1,193 @@
+package dev.rappel.ansible.task;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.jinja.Lookups;
+import dev.rappel.ansible.vars.AnsibleErrorCode;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.playbook.model.BuiltInNames;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.UntypedDecoder;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task's {@code loop} or {@code with_*}, and its {@code loop_control}.
+ *
+ * @param items evaluates to the list
+ * @param node the loop as written
+ * @param isSingle whether the list has at most one item
+ * @param variable the name of the loop variable
+ * @param extended whether {@code ansible_loop} is defined
+ */
+public record Loop(
+        Evaluable items,
+        YamlNode node,
+        boolean isSingle,
+        String variable,
+        Optional<String> indexVariable,
+        boolean extended) {
+
+    private static final Set<String> CONTROLS =
+            Set.of("loop_var", "index_var", "label", "extended", "extended_allitems");
+
+    /** @param action the task's module, which decides where {@code with_first_found} searches */
+    public static Optional<Loop> of(YamlNode.Mapping task, String action) throws Refusal {
+        List<YamlNode.Entry> loops = task.entries().stream()
+                .filter(entry ->
+                        entry.key().text().equals("loop") || entry.key().text().startsWith("with_"))
+                .toList();
+        if (loops.isEmpty()) {
+            return Optional.empty();
+        }
+        if (loops.size() > 1) {
+            throw Refusal.malformed(
+                    "a task can have only one loop", loops.get(1).key().span());
+        }
+        YamlNode.Entry loop = loops.getFirst();
+        Map<String, YamlNode> controls = new HashMap<>();
+        Evaluable items = items(loop, action);
+        for (YamlNode control : Nodes.elements(task, "loop_control")) {
+            for (YamlNode.Entry entry : Nodes.mapping(control, "`loop_control`").entries()) {
+                controls.put(entry.key().text(), entry.value());
+                if (!CONTROLS.contains(entry.key().text())
+                        || (!entry.key().text().equals("label") && Templates.containsTemplate(entry.value()))) {
+                    Diagnostic error = AnsibleErrorCode.unsupported(
+                            "this `loop_control." + entry.key() + "`",
+                            entry.key().span());
+                    items = items.then((list, _) -> list.equals(new Value.ListValue(List.of()))
+                            ? new Binding.Known(list)
+                            : new Binding.Failed(error));
+                }
+            }
+        }
+        return Optional.of(new Loop(
+                items,
+                loop.value(),
+                loop.key().text().equals("with_first_found"),
+                name(controls.get("loop_var")).orElse("item"),
+                name(controls.get("index_var")),
+                Optional.ofNullable(controls.get("extended"))
+                        .filter(flag -> Nodes.is(flag, true))
+                        .isPresent()));
+    }
+
+    private static Optional<String> name(@Nullable YamlNode node) {
+        return node instanceof YamlNode.Scalar scalar ? Optional.of(scalar.text()) : Optional.empty();
+    }
+
+    private static Evaluable items(YamlNode.Entry loop, String action) {
+        SourceSpan span = Nodes.start(loop.value());
+        Evaluable terms = Templates.of(loop.value());
+        String plugin = Action.shortName(loop.key().text().replaceFirst("^with_", ""));
+        Evaluable items = plugin.equals("loop")
+                ? terms
+                : scope -> Lookups.loop(
+                        plugin,
+                        terms.evaluate(scope),
+                        scope.with(Map.of("ansible_task_action", new Value.Text(action)))
+                                .context(),
+                        span);
+        if (!plugin.equals("loop") && !Lookups.isSupported(plugin)) {
+            return Evaluable.failing(AnsibleErrorCode.unsupported(
+                    "`" + loop.key() + "`", loop.key().span()));
+        }
+        return items.then((value, _) -> switch (value) {
+            case Value.ListValue _ -> new Binding.Known(value);
+            case Value.Secret secret
+            when secret.reveal() instanceof Value.ListValue(var elements) ->
+                new Binding.Known(new Value.ListValue(
+                        elements.stream().<Value>map(Value.Secret::new).toList()));
+            default ->
+                new Binding.Failed(Diagnostic.error(
+                        JinjaErrorCode.BAD_VALUE,
+                        "a loop needs a list, found " + UntypedDecoder.describe(value),
+                        span));
+        });
+    }
+
+    /** Returns the names of the variables of an iteration. */
+    public List<String> names() {
+        List<String> names = new ArrayList<>(List.of(variable, "ansible_loop_var"));
+        indexVariable.ifPresent(index -> names.addAll(List.of(index, "ansible_index_var")));
+        if (extended) {
+            names.add("ansible_loop");
+        }
+        return names;
+    }
+
+    /** Returns the variables of one iteration. */
+    public SequencedMap<String, Value> variables(List<Value> list, int index) {
+        SequencedMap<String, Value> variables = new LinkedHashMap<>();
+        variables.put(variable, list.get(index));
+        variables.put("ansible_loop_var", new Value.Text(variable));
+        indexVariable.ifPresent(name -> {
+            variables.put(name, new Value.Int(index));
+            variables.put("ansible_index_var", new Value.Text(name));
+        });
+        if (extended) {
+            variables.put("ansible_loop", position(list, index));
+        }
+        return variables;
+    }
+
+    private static Value position(List<Value> list, int index) {
+        SequencedMap<String, Value> fields = new LinkedHashMap<>();
+        fields.put("allitems", new Value.ListValue(list));
+        fields.put("index", new Value.Int(index + 1L));
+        fields.put("index0", new Value.Int(index));
+        fields.put("first", new Value.Bool(index == 0));
+        fields.put("last", new Value.Bool(index == list.size() - 1));
+        fields.put("length", new Value.Int(list.size()));
+        fields.put("revindex", new Value.Int((long) list.size() - index));
+        fields.put("revindex0", new Value.Int(list.size() - index - 1L));
+        if (index + 1 < list.size()) {
+            fields.put("nextitem", list.get(index + 1));
+        }
+        if (index > 0) {
+            fields.put("previtem", list.get(index - 1));
+        }
+        return new Value.MapValue(fields);
+    }
+
+    /** Returns the variables of the iteration that the engine is at. */
+    Layer layer() {
+        List<String> names = names();
+        return new Layer() {
+            @Override
+            public Optional<Binding> find(String name, HostScope scope) {
+                if (!names.contains(name)) {
+                    return Optional.empty();
+                }
+                return scope.learned(BuiltInNames.ITEMS)
+                        .map(items -> items instanceof Binding.Known(Value.ListValue(var list))
+                                        && scope.learned(BuiltInNames.ITEM_INDEX)
+                                                        .orElse(null)
+                                                instanceof Binding.Known(Value.Int index)
+                                ? new Binding.Known(Objects.requireNonNull(
+                                        variables(list, (int) index.number()).get(name)))
+                                : new Binding.Unknown(variable));
+            }
+
+            @Override
+            public Collection<String> names(HostScope scope) {
+                return names;
+            }
+        };
+    }
+}

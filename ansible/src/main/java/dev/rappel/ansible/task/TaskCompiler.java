@@ -1,0 +1,262 @@
+package dev.rappel.ansible.task;
+
+import dev.rappel.ansible.vars.AnsibleTaskScope;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Templates;
+import dev.rappel.ansible.vars.VariableStack;
+import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.module.AnsibleModule;
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.playbook.model.BecomeSettings;
+import dev.rappel.engine.playbook.model.ResultFormat;
+import dev.rappel.engine.playbook.model.ResultRules;
+import dev.rappel.engine.playbook.model.RetrySettings;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.YamlNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Builds the engine's tasks. */
+public final class TaskCompiler {
+    private final Modules modules;
+    private final boolean becomeByDefault;
+    private final Constants constants;
+
+    /** Evaluates a keyword whose value must be known when the playbook is read. */
+    @FunctionalInterface
+    public interface Constants {
+        Value evaluate(Evaluable keyword, YamlNode node, VariableStack variables) throws Refusal;
+    }
+
+    public TaskCompiler(Modules modules, boolean becomeByDefault, Constants constants) {
+        this.modules = modules;
+        this.becomeByDefault = becomeByDefault;
+        this.constants = constants;
+    }
+
+    /**
+     * Compiles a task that calls a module. If that is not supported, the task fails on the hosts that reach it.
+     *
+     * @param context includes the task's own keywords and variables
+     */
+    public Task compile(YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context) {
+        TaskContext inner = loop.map(one -> context.with(context.variables().withMagic(one.layer())))
+                .orElse(context);
+        try {
+            return call(node, action, loop, inner);
+        } catch (Refusal refusal) {
+            return refused(refusal.diagnostic(), title(node, action), loop, inner);
+        }
+    }
+
+    private Task call(YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context) throws Refusal {
+        Keywords keywords = context.keywords();
+        rejectUnsupported(node, keywords);
+        AnsibleModule module = module(action);
+        ModuleArguments.Compiled arguments = ModuleArguments.compile(module, action, keywords);
+        Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
+        JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
+        List<JinjaExpression> when = Conditions.of(keywords.all("when"));
+        List<JinjaExpression> changedWhen = Conditions.of(Nodes.elements(node, "changed_when"));
+        List<JinjaExpression> failedWhen = Conditions.of(Nodes.elements(node, "failed_when"));
+        List<JinjaExpression> until = Conditions.of(Nodes.elements(node, "until"));
+        List<Evaluable> parts = new ArrayList<>(arguments.parts());
+        loop.ifPresent(one -> parts.add(one.items()));
+        Stream.of(when, changedWhen, failedWhen, until)
+                .flatMap(List::stream)
+                .forEach(condition -> parts.add(condition.evaluable()));
+        Optional<YamlNode> register = Nodes.get(node, "register");
+        return new Task(
+                Optional.of(title(node, action)),
+                module.spec(),
+                arguments.arguments(),
+                context.includes(),
+                List.copyOf(when),
+                register.isPresent() ? Optional.of(Nodes.text(register.get(), "`register`")) : Optional.empty(),
+                retry(node, until),
+                loop.map(TaskCompiler::items),
+                // Ansible pauses once for all hosts.
+                isTrue("run_once", context) || action.name().equals("pause"),
+                delegate.map(host -> host.toValue(ValueType.Simple.TEXT)),
+                new BecomeSettings(Optional.of(true), Optional.of(user.toValue(ValueType.Simple.TEXT))),
+                new AnsibleTaskScope(context.variables(), parts, action.span()),
+                new ResultRules(
+                        new AnsibleResultFormat(module.spec().name(), loop),
+                        List.copyOf(changedWhen),
+                        List.copyOf(failedWhen),
+                        flag(keywords, "ignore_errors"),
+                        flag(keywords, "no_log"),
+                        delegate.isPresent() && isTrue("delegate_facts", context)),
+                notified(keywords),
+                throttle(context),
+                Set.of(),
+                action.span());
+    }
+
+    private AnsibleModule module(Action action) throws Refusal {
+        Optional<AnsibleModule> found = modules.findAnsible(action.name())
+                .or(() -> modules.find(action.name())
+                        .filter(spec ->
+                                spec.name().equals(action.name()) && spec.name().contains("."))
+                        .map(spec -> AnsibleModule.of(spec, () -> modules.module(spec))));
+        return found.orElseThrow(() -> Refusal.unsupported("the module `" + action.name() + "`", action.span())
+                .help(DidYouMean.question(
+                                action.name(), modules.ansibleModules().keySet())
+                        .orElse("`rappel modules --ansible` lists the supported modules")));
+    }
+
+    private static void rejectUnsupported(YamlNode.Mapping node, Keywords keywords) throws Refusal {
+        Optional<YamlNode> async = Nodes.get(node, "async").filter(value -> !Nodes.is(value, false));
+        if (async.isPresent()) {
+            throw Refusal.unsupported(
+                            "`async`", node.entry("async").orElseThrow().key().span())
+                    .help("a plan cannot show a background task: remove `async` and `poll`, and set `timeout`");
+        }
+        Optional<YamlNode> checkMode = keywords.get("check_mode")
+                .filter(value -> !Nodes.is(value, false) && !value.span().text().matches("\\W*ansible_check_mode\\W*"));
+        if (checkMode.isPresent()) {
+            throw Refusal.unsupported(
+                    "`check_mode` other than `false`", checkMode.get().span());
+        }
+    }
+
+    /** Returns a task that fails with this error on the hosts that reach it. */
+    public Task refused(Diagnostic error, TemplatedValue title, Optional<Loop> loop, TaskContext context) {
+        return assignment(
+                new Assignment("refused task", Evaluable.failing(error), title),
+                loop,
+                Conditions.of(context.keywords().all("when")),
+                false,
+                context);
+    }
+
+    /**
+     * A value that the front end keeps for later tasks.
+     *
+     * @param key its run-time name, which is not a valid variable name
+     */
+    public record Assignment(String key, Evaluable value, TemplatedValue title) {}
+
+    /** Returns a task that only stores a value. */
+    public Task assignment(Assignment assignment, List<JinjaExpression> when, boolean runOnce, TaskContext context) {
+        return assignment(assignment, Optional.empty(), when, runOnce, context);
+    }
+
+    private Task assignment(
+            Assignment assignment,
+            Optional<Loop> loop,
+            List<JinjaExpression> when,
+            boolean runOnce,
+            TaskContext context) {
+        SourceSpan span = assignment.title().span();
+        JinjaExpression value = JinjaExpression.of(assignment.value(), Nodes.string(assignment.key(), span));
+        List<Evaluable> parts = new ArrayList<>(List.of(assignment.value()));
+        when.forEach(condition -> parts.add(condition.evaluable()));
+        return new Task(
+                Optional.of(assignment.title()),
+                modules.find("set_fact").orElseThrow(),
+                new LinkedHashMap<>(Map.of(assignment.key(), value.toValue(ValueType.Simple.ANY))),
+                context.includes(),
+                List.copyOf(when),
+                Optional.empty(),
+                Optional.empty(),
+                loop.map(TaskCompiler::items),
+                runOnce,
+                Optional.empty(),
+                new BecomeSettings(Optional.of(false), Optional.empty()),
+                new AnsibleTaskScope(context.variables(), parts, span),
+                new ResultRules(
+                        ResultFormat.NATIVE,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        flag(context.keywords(), "no_log"),
+                        false),
+                List.of(),
+                OptionalInt.empty(),
+                Set.of(),
+                span);
+    }
+
+    /** Returns the task's name, or that of its module. */
+    public static TemplatedValue title(YamlNode.Mapping node, Action action) {
+        return Nodes.get(node, "name")
+                .map(name -> value(name, ValueType.Simple.TEXT))
+                .orElseGet(() -> new TemplatedValue.Known(new Value.Text(action.name()), action.span()));
+    }
+
+    private static TemplatedValue value(YamlNode node, ValueType type) {
+        return node instanceof YamlNode.Scalar scalar
+                        && type == ValueType.Simple.TEXT
+                        && !Templates.containsTemplate(node)
+                ? new TemplatedValue.Known(new Value.Text(scalar.toString()), node.span())
+                : JinjaExpression.of(Coercion.to(type, Templates.of(node)), node)
+                        .toValue(type);
+    }
+
+    private static TemplatedValue items(Loop loop) {
+        return JinjaExpression.of(loop.items(), loop.node()).toValue(ValueType.Simple.ANY);
+    }
+
+    private static List<Expression> flag(Keywords keywords, String keyword) {
+        return keywords.get(keyword).filter(node -> !Nodes.is(node, false)).stream()
+                .<Expression>map(Conditions::flag)
+                .toList();
+    }
+
+    private static List<TemplatedValue> notified(Keywords keywords) {
+        return keywords.get("notify").map(Nodes::elements).orElse(List.of()).stream()
+                .map(topic ->
+                        value(topic, Templates.containsTemplate(topic) ? ValueType.Simple.ANY : ValueType.Simple.TEXT))
+                .toList();
+    }
+
+    private static Optional<RetrySettings> retry(YamlNode.Mapping node, List<JinjaExpression> until) {
+        Optional<YamlNode> retries = Nodes.get(node, "retries");
+        if (until.isEmpty() && retries.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new RetrySettings(
+                List.copyOf(until),
+                retries.map(count -> value(count, ValueType.Simple.WHOLE))
+                        .orElse(new TemplatedValue.Known(new Value.Int(RetrySettings.RETRIES), node.span())),
+                Nodes.get(node, "delay")
+                        .map(delay -> value(delay, ValueType.Simple.DURATION))
+                        .orElse(new TemplatedValue.Known(new Value.Time(RetrySettings.DELAY), node.span()))));
+    }
+
+    public boolean isTrue(String keyword, TaskContext context) throws Refusal {
+        Optional<YamlNode> node = context.keywords().get(keyword);
+        return node.isPresent()
+                && constants.evaluate(Conditions.flag(node.get()).evaluable(), node.get(), context.variables())
+                        instanceof Value.Bool flag
+                && flag.truth();
+    }
+
+    private OptionalInt throttle(TaskContext context) throws Refusal {
+        Optional<YamlNode> node = context.keywords().get("throttle");
+        if (node.isEmpty()) {
+            return OptionalInt.empty();
+        }
+        Evaluable limit = Coercion.to(ValueType.Simple.WHOLE, Templates.of(node.get()));
+        if (!(constants.evaluate(limit, node.get(), context.variables()) instanceof Value.Int hosts)) {
+            throw Refusal.malformed("`throttle` must be a number", Nodes.start(node.get()));
+        }
+        return hosts.number() > 0
+                ? OptionalInt.of(Math.clamp(hosts.number(), 1, Integer.MAX_VALUE))
+                : OptionalInt.empty();
+    }
+}

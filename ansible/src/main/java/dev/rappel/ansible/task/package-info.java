@@ -1,0 +1,8 @@
+/**
+ * Compiles one Ansible task, with the keywords that it inherits, into the engine's task. Knows nothing of includes
+ * and roles.
+ */
+@NullMarked
+package dev.rappel.ansible.task;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.playbook.model.TaskScope;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCode;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The variables of an Ansible task, as the engine sees them.
+ *
+ * @param parts everything that the task evaluates
+ */
+public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, SourceSpan span) implements TaskScope {
+
+    /** The errors that may go away once the results of earlier tasks are known. */
+    private static final Set<DiagnosticCode> DEPENDING_ON_VALUES =
+            Set.of(JinjaErrorCode.UNDEFINED, JinjaErrorCode.BAD_VALUE, AnsibleErrorCode.ROLE_ARGUMENT);
+
+    public AnsibleTaskScope {
+        parts = List.copyOf(parts);
+    }
+
+    @Override
+    public NameBindings bindings(Host host, NameBindings learned, Consumer<String> mask) {
+        return stack.on(Optional.of(host), learned, mask);
+    }
+
+    @Override
+    public Collection<String> files() {
+        return stack.play().playbook().sources();
+    }
+
+    @Override
+    public Optional<Diagnostic> findUnsupported(NameBindings bindings) {
+        HostScope scope = (HostScope) bindings;
+        List<Diagnostic> found = new ArrayList<>();
+        scope.reportUnsupportedTo(found::add);
+        for (Evaluable part : parts) {
+            if (JinjaExpression.evaluate(part, scope, span) instanceof EvaluationResult.Failed(Diagnostic error)
+                    && !DEPENDING_ON_VALUES.contains(error.code())) {
+                return Optional.of(error);
+            }
+        }
+        return found.stream().findFirst();
+    }
+}

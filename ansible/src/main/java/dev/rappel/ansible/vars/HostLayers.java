@@ -1,0 +1,92 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.playbook.model.BuiltInNames;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The layers whose variables come from the host that a scope is for. */
+final class HostLayers {
+
+    static final Layer INVENTORY = new Layer() {
+        @Override
+        public Optional<Binding> find(String name, HostScope scope) {
+            return scope.inventoryVariables().find(name).map(found -> scope.evaluate(found.variable()));
+        }
+
+        @Override
+        public Collection<String> names(HostScope scope) {
+            return scope.inventoryVariables().all().keySet();
+        }
+    };
+
+    /** The variables set by {@code set_fact} and {@code register}. */
+    static final Layer ASSIGNED = new Layer() {
+        @Override
+        public Optional<Binding> find(String name, HostScope scope) {
+            // The engine binds `item` in every loop, whatever the task calls its loop variable.
+            return name.equals(BuiltInNames.ITEM) ? Optional.empty() : scope.learned(name);
+        }
+
+        @Override
+        public Collection<String> names(HostScope scope) {
+            return scope.play().playbook().assigned().stream()
+                    .filter(name -> !name.contains(" "))
+                    .toList();
+        }
+    };
+
+    /** The connection variables that Ansible defines for a task even if the inventory does not. */
+    static final Layer CONNECTION_DEFAULTS = Layer.ofEvaluables(Map.of(
+            "ansible_host", scope -> scope.lookup("inventory_hostname"),
+            "ansible_ssh_host", scope -> scope.lookup("ansible_host"),
+            "ansible_connection", Evaluable.of(new Value.Text("ssh"))));
+
+    static final Layer MAGIC = Layer.ofEvaluables(Map.of(
+            "groups", HostLayers::groups,
+            "hostvars", HostLayers::hostvars,
+            "vars", HostScope::asMapping,
+            "ansible_facts", Facts::namespace,
+            "inventory_file", scope -> inventoryPath(scope, "inventory_file", file -> file),
+            "inventory_dir", scope -> inventoryPath(scope, "inventory_dir", file -> file.resolveSibling(""))));
+
+    private HostLayers() {}
+
+    private static Binding groups(HostScope scope) {
+        return scope.play()
+                .inventory()
+                .<Binding>map(inventory -> new Binding.Known(inventory.groupsValue()))
+                .orElseGet(() -> new Binding.Undefined("groups"));
+    }
+
+    private static Binding hostvars(HostScope scope) {
+        Optional<Inventory> inventory = scope.play().inventory();
+        return new Binding.Mapping(
+                name -> inventory
+                        .flatMap(all -> all.host(name))
+                        .map(host -> scope.hostvars(host).asMapping())
+                        .orElseGet(() -> new Binding.Undefined("hostvars['" + name + "']")),
+                () -> inventory.stream()
+                        .flatMap(all -> all.hosts().stream())
+                        .map(Host::name)
+                        .toList());
+    }
+
+    private static Binding inventoryPath(HostScope scope, String name, UnaryOperator<Path> part) {
+        return scope.host()
+                .map(host -> Path.of(host.declared().source().name())
+                        .toAbsolutePath()
+                        .normalize())
+                .filter(Files::isRegularFile)
+                .<Binding>map(file ->
+                        new Binding.Known(new Value.Text(part.apply(file).toString())))
+                .orElseGet(() -> new Binding.Undefined(name));
+    }
+}

@@ -1,0 +1,235 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.JinjaContext;
+import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.jinja.JinjaTemplate;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.model.TaskScope;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Resolves variables for one evaluation on one host. Templated variables are evaluated on first use. Not thread-safe.
+ *
+ * <p>As {@link NameBindings}, it offers service guards only the variables that the operator has set. A role's own
+ * variables may have the same names as a guard's settings by accident.
+ */
+public final class HostScope implements NameBindings {
+    private static final Set<String> UNBOUNDED = Set.of("vars", "hostvars", "ansible_facts");
+
+    private final VariableStack stack;
+    private final List<Layer> layers;
+    private final Optional<Host> host;
+    private final NameBindings learned;
+    private final Shared shared;
+    private final Map<String, Binding> variables = new HashMap<>();
+    private final Map<Evaluable, Binding> elements = new IdentityHashMap<>();
+    private final Set<JinjaTemplate> inProgress = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The state that a scope shares with those derived from it. */
+    private static final class Shared {
+        final NameBindings learned;
+        final Consumer<String> mask;
+        final Map<String, HostScope> hostvars = new HashMap<>();
+
+        /** Receives the unsupported features that an evaluation may need once its inputs are known. */
+        Optional<Consumer<Diagnostic>> probe = Optional.empty();
+
+        Shared(NameBindings learned, Consumer<String> mask) {
+            this.learned = learned;
+            this.mask = mask;
+        }
+    }
+
+    HostScope(VariableStack stack, Optional<Host> host, NameBindings learned, Consumer<String> mask) {
+        this(stack, stack.layers(), host, learned, new Shared(learned, mask));
+    }
+
+    private HostScope(
+            VariableStack stack, List<Layer> layers, Optional<Host> host, NameBindings learned, Shared shared) {
+        this.stack = stack;
+        this.layers = layers;
+        this.host = host;
+        this.learned = learned;
+        this.shared = shared;
+    }
+
+    /** Returns a scope in which these variables override all others. */
+    public HostScope with(Map<String, ? extends Value> overrides) {
+        return with(Layer.ofValues(overrides));
+    }
+
+    /** Returns a scope in which these variables are unknown. */
+    public HostScope withUnknown(List<String> names) {
+        Map<String, Evaluable> unknown = new HashMap<>();
+        names.forEach(name -> unknown.put(name, _ -> new Binding.Unknown(name)));
+        return with(Layer.ofEvaluables(unknown));
+    }
+
+    private HostScope with(Layer overrides) {
+        List<Layer> more = new ArrayList<>(layers);
+        more.add(overrides);
+        return new HostScope(stack, more, host, learned, shared);
+    }
+
+    /** Returns the same task's variables on another host, as for a delegate. */
+    public Optional<HostScope> on(String other) {
+        return play().inventory()
+                .flatMap(inventory -> inventory.host(other))
+                .map(found -> new HostScope(stack, layers, Optional.of(found), shared.learned.ofHost(other), shared));
+    }
+
+    HostScope hostvars(Host other) {
+        return shared.hostvars.computeIfAbsent(
+                other.name(),
+                name -> new HostScope(
+                        stack, stack.hostLayers(), Optional.of(other), shared.learned.ofHost(name), shared));
+    }
+
+    public Optional<Host> host() {
+        return host;
+    }
+
+    PlayVariables play() {
+        return stack.play();
+    }
+
+    public VariableLayers inventoryVariables() {
+        return host.map(play()::ofHost).orElseGet(VariableLayers::empty);
+    }
+
+    public Binding lookup(String name) {
+        Binding known = variables.get(name);
+        if (known == null) {
+            known = resolve(name);
+            variables.put(name, known);
+        }
+        return known;
+    }
+
+    private Binding resolve(String name) {
+        for (Layer layer : layers.reversed()) {
+            Optional<Binding> found = layer.find(name, this);
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        return new Binding.Undefined(name);
+    }
+
+    /** Returns a value that a task has set, or empty if none has. */
+    public Optional<Binding> learned(String name) {
+        return switch (learned.find(name)) {
+            case Known(Value value) -> Optional.of(new Binding.Known(value));
+            case Unknown _ -> Optional.of(new Binding.Unknown(name));
+            case Absent _ -> Optional.empty();
+        };
+    }
+
+    /** Looks up a variable in the scope of a native play. */
+    public Bound evaluateNatively(TaskScope scope, Host on, String name) {
+        return scope.bindings(on, learned, shared.mask).find(name);
+    }
+
+    Binding asMapping() {
+        return new Binding.Mapping(
+                this::lookup,
+                () -> layers.stream()
+                        .flatMap(layer -> layer.names(this).stream())
+                        .distinct()
+                        .filter(name -> !name.equals("vars") && !name.equals("hostvars"))
+                        .filter(name -> !(lookup(name) instanceof Binding.Undefined))
+                        .toList());
+    }
+
+    public JinjaContext context() {
+        return new JinjaContext(
+                this::lookup, play().playbook().files(), name -> Optional.ofNullable(System.getenv(name)));
+    }
+
+    Binding evaluate(InventoryVariable variable) {
+        return play().playbook().compile(variable).evaluate(this);
+    }
+
+    /** Evaluates an element of a container at most once. */
+    Binding evaluateOnce(Evaluable element) {
+        Binding known = elements.get(element);
+        if (known == null) {
+            known = element.evaluate(this);
+            elements.put(element, known);
+        }
+        return known;
+    }
+
+    Binding evaluate(JinjaTemplate template) {
+        if (!inProgress.add(template)) {
+            return new Binding.Failed(Diagnostic.error(
+                            PlaybookErrorCode.VARIABLE_CYCLE,
+                            "a variable is defined in terms of itself",
+                            template.span())
+                    .help("give one of the variables another name"));
+        }
+        try {
+            Binding result = template.evaluate(context());
+            if (result instanceof Binding.Unknown) {
+                probe(template);
+            }
+            return result;
+        } finally {
+            inProgress.remove(template);
+        }
+    }
+
+    /** Makes all evaluations report what they would need beyond the first unknown value and is not supported. */
+    void reportUnsupportedTo(Consumer<Diagnostic> probe) {
+        shared.probe = Optional.of(probe);
+    }
+
+    /** Reports the unsupported features of a template whose evaluation has stopped at an unknown value. */
+    public void probe(JinjaTemplate template) {
+        shared.probe.ifPresent(probe -> {
+            template.unsupported().forEach(probe);
+            for (String name : template.names()) {
+                if (!UNBOUNDED.contains(name)
+                        && lookup(name).force() instanceof Binding.Failed(Diagnostic error)
+                        && error.code() == JinjaErrorCode.UNSUPPORTED) {
+                    probe.accept(error);
+                }
+            }
+        });
+    }
+
+    /** Registers the secrets in a value for masking. */
+    public void maskSecretsIn(Value value) {
+        SecretTexts.maskSecrets(value, shared.mask);
+    }
+
+    @Override
+    public Bound find(String name) {
+        List<Layer> operators = new ArrayList<>(List.of(HostLayers.INVENTORY));
+        operators.addAll(play().own());
+        operators.add(play().playbook().extra());
+        for (Layer layer : operators.reversed()) {
+            Optional<Binding> found = layer.find(name, this);
+            if (found.isPresent()) {
+                return found.get().force() instanceof Binding.Known(Value value) ? new Known(value) : new Unknown();
+            }
+        }
+        return new Absent();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.value.Value;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The variables at one level of Ansible's precedence. */
+public interface Layer {
+
+    /** Returns empty if this layer does not define the variable. */
+    Optional<Binding> find(String name, HostScope scope);
+
+    /** Returns the names that this layer may define. */
+    Collection<String> names(HostScope scope);
+
+    static Layer of(List<InventoryVariable> variables) {
+        Map<String, InventoryVariable> byName = new LinkedHashMap<>();
+        variables.forEach(variable -> byName.put(variable.name(), variable));
+        return new Layer() {
+            @Override
+            public Optional<Binding> find(String name, HostScope scope) {
+                return Optional.ofNullable(byName.get(name)).map(scope::evaluate);
+            }
+
+            @Override
+            public Collection<String> names(HostScope scope) {
+                return byName.keySet();
+            }
+        };
+    }
+
+    /** Returns a layer of values that are not templated. */
+    static Layer ofValues(Map<String, ? extends Value> values) {
+        Map<String, Evaluable> constants = new LinkedHashMap<>();
+        values.forEach((name, value) -> constants.put(name, Evaluable.of(value)));
+        return ofEvaluables(constants);
+    }
+
+    static Layer ofEvaluables(Map<String, Evaluable> variables) {
+        return new Layer() {
+            @Override
+            public Optional<Binding> find(String name, HostScope scope) {
+                return Optional.ofNullable(variables.get(name)).map(variable -> variable.evaluate(scope));
+            }
+
+            @Override
+            public Collection<String> names(HostScope scope) {
+                return variables.keySet();
+            }
+        };
+    }
+
+    /** Returns a layer that applies only where the condition is true. */
+    default Layer onlyIf(Evaluable condition) {
+        Layer layer = this;
+        return new Layer() {
+            @Override
+            public Optional<Binding> find(String name, HostScope scope) {
+                if (!layer.names(scope).contains(name)) {
+                    return Optional.empty();
+                }
+                return switch (condition.evaluate(scope)) {
+                    case Binding.Known(Value.Bool holds) -> holds.truth() ? layer.find(name, scope) : Optional.empty();
+                    case Binding undecided -> Optional.of(undecided);
+                };
+            }
+
+            @Override
+            public Collection<String> names(HostScope scope) {
+                return layer.names(scope);
+            }
+        };
+    }
+}

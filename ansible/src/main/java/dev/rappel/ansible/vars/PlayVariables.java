@@ -1,0 +1,78 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.VariableLayers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The variable sources of one play. It is filled while the play is read, and is thread-safe afterwards. */
+public final class PlayVariables {
+    private final PlaybookVariables playbook;
+    private final Optional<Inventory> inventory;
+    private final Layer settings;
+    private final Map<String, VariableLayers> ofHosts = new ConcurrentHashMap<>();
+    private final List<Layer> own = new ArrayList<>();
+    private final List<Layer> publicDefaults = new ArrayList<>();
+    private final List<Layer> publicVars = new ArrayList<>();
+    private Layer magic = Layer.ofValues(Map.of());
+
+    /** @param settings the magic variables that do not depend on the play */
+    public PlayVariables(PlaybookVariables playbook, Optional<Inventory> inventory, Layer settings) {
+        this.playbook = playbook;
+        this.inventory = inventory;
+        this.settings = settings;
+    }
+
+    public PlaybookVariables playbook() {
+        return playbook;
+    }
+
+    public Optional<Inventory> inventory() {
+        return inventory;
+    }
+
+    /** Adds {@code vars} or one of the {@code vars_files}, above those added before. */
+    public void add(Layer layer) {
+        own.add(layer);
+    }
+
+    /** Makes a role's variables visible to the whole play. */
+    public void export(List<Layer> defaults, List<Layer> vars) {
+        publicDefaults.addAll(defaults);
+        publicVars.addAll(vars);
+    }
+
+    /** Sets the magic variables that describe the play, such as {@code ansible_play_hosts}. */
+    public void describe(Layer variables) {
+        magic = variables;
+    }
+
+    VariableLayers ofHost(Host host) {
+        return ofHosts.computeIfAbsent(
+                host.name(), _ -> inventory.map(all -> all.vars(host)).orElseGet(VariableLayers::empty));
+    }
+
+    Layer settings() {
+        return settings;
+    }
+
+    Layer magic() {
+        return magic;
+    }
+
+    List<Layer> own() {
+        return own;
+    }
+
+    List<Layer> publicDefaults() {
+        return publicDefaults;
+    }
+
+    List<Layer> publicVars() {
+        return publicVars;
+    }
+}

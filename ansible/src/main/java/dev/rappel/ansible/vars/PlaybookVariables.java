@@ -1,0 +1,75 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.engine.inventory.InventoryVariable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The variable sources that all plays of a playbook share. It is filled while the playbook is read, and is thread-safe
+ * afterwards.
+ */
+public final class PlaybookVariables {
+    private final Layer extra;
+    private final LocalFiles files;
+    private final Map<InventoryVariable, Evaluable> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final List<Layer> included = new ArrayList<>();
+    private final Set<String> assigned = new LinkedHashSet<>();
+    private final Set<String> sources = ConcurrentHashMap.newKeySet();
+
+    /** @param extra the {@code -e} variables */
+    public PlaybookVariables(List<InventoryVariable> extra, LocalFiles files) {
+        this.extra = Layer.of(extra);
+        this.files = files;
+    }
+
+    Layer extra() {
+        return extra;
+    }
+
+    public LocalFiles files() {
+        return files;
+    }
+
+    Evaluable compile(InventoryVariable variable) {
+        return compiled.computeIfAbsent(variable, Templates::of);
+    }
+
+    /** Adds the variables of an {@code include_vars} task, which outlast its play. */
+    public void addIncluded(Layer layer) {
+        included.add(layer);
+    }
+
+    List<Layer> included() {
+        return included;
+    }
+
+    /** Records the variables that a task may set. */
+    public void addAssigned(Collection<String> names) {
+        assigned.addAll(names);
+    }
+
+    /** Returns the variables that the tasks read so far may set. */
+    public Set<String> assigned() {
+        return Collections.unmodifiableSet(assigned);
+    }
+
+    /** Records a YAML file that the playbook depends on. */
+    public void addSource(Path file) {
+        sources.add(file.toString());
+    }
+
+    /** Returns the paths of the files read so far. */
+    Collection<String> sources() {
+        files.used().forEach(this::addSource);
+        return Collections.unmodifiableSet(sources);
+    }
+}

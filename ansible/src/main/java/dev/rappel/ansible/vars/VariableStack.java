@@ -1,0 +1,86 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.value.NameBindings;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The variables at one place in a playbook. Each list of layers is in increasing order of precedence.
+ *
+ * @param taskVars the {@code vars} of the task and of the enclosing blocks and imports
+ * @param includeParams the {@code vars} and loop variables of the enclosing dynamic includes
+ * @param magic the magic variables that describe the place, and the variables of the task's own loop
+ */
+public record VariableStack(
+        PlayVariables play, RoleLayers role, List<Layer> taskVars, List<Layer> includeParams, List<Layer> magic) {
+
+    /** The variables of the current role, including those of its dependencies and of the roles that use it. */
+    public record RoleLayers(List<Layer> defaults, List<Layer> vars, List<Layer> params) {
+        public static final RoleLayers NONE = new RoleLayers(List.of(), List.of(), List.of());
+    }
+
+    public static VariableStack of(PlayVariables play) {
+        return new VariableStack(play, RoleLayers.NONE, List.of(), List.of(), List.of());
+    }
+
+    public VariableStack inRole(RoleLayers layers) {
+        return new VariableStack(play, layers, taskVars, includeParams, magic);
+    }
+
+    public VariableStack withTaskVars(Layer layer) {
+        return new VariableStack(play, role, append(taskVars, layer), includeParams, magic);
+    }
+
+    public VariableStack withIncludeParams(Layer layer) {
+        return new VariableStack(play, role, taskVars, append(includeParams, layer), magic);
+    }
+
+    public VariableStack withMagic(Layer layer) {
+        return new VariableStack(play, role, taskVars, includeParams, append(magic, layer));
+    }
+
+    private static List<Layer> append(List<Layer> layers, Layer last) {
+        return Stream.concat(layers.stream(), Stream.of(last)).toList();
+    }
+
+    /** Returns the variables on a host, or those that do not depend on one. */
+    public HostScope on(Optional<Host> host, NameBindings learned, Consumer<String> mask) {
+        return new HostScope(this, host, learned, mask);
+    }
+
+    /** Returns all layers, in Ansible's increasing order of precedence. */
+    List<Layer> layers() {
+        PlaybookVariables playbook = play.playbook();
+        return Stream.of(
+                        List.of(HostLayers.CONNECTION_DEFAULTS),
+                        play.publicDefaults(),
+                        role.defaults(),
+                        List.of(HostLayers.INVENTORY, Facts.LAYER),
+                        play.own(),
+                        play.publicVars(),
+                        role.vars(),
+                        taskVars,
+                        playbook.included(),
+                        List.of(HostLayers.ASSIGNED),
+                        role.params(),
+                        includeParams,
+                        List.of(playbook.extra(), play.settings(), HostLayers.MAGIC, play.magic()),
+                        magic)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the layers that {@code hostvars} has, which are those that do not belong to a play. */
+    List<Layer> hostLayers() {
+        PlaybookVariables playbook = play.playbook();
+        return Stream.of(
+                        List.of(HostLayers.INVENTORY, Facts.LAYER),
+                        playbook.included(),
+                        List.of(HostLayers.ASSIGNED, playbook.extra(), play.settings(), HostLayers.MAGIC))
+                .flatMap(List::stream)
+                .toList();
+    }
+}
