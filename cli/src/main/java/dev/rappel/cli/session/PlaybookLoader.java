@@ -99,18 +99,17 @@ final class PlaybookLoader {
                 options.selection(),
                 ansible);
         List<Playbook> playbooks = new ArrayList<>();
+        PlaybookReader reader = new PlaybookReader(request, problems);
         kinds.forEach((file, kind) -> {
             switch (kind) {
-                case PLAYBOOK ->
-                    new PlaybookReader(request, problems).read(file).ifPresent(playbooks::add);
+                case PLAYBOOK -> reader.read(file).ifPresent(playbooks::add);
                 case ROLE -> playbooks.add(readRole(file, request, problems));
                 case VARIABLES -> VariableFile.read(file, problems);
                 case TASKS -> problems.add(taskFileError(file));
                 case INVENTORY -> {}
             }
         });
-        inMemory.ifPresent(
-                source -> playbooks.add(new PlaybookReader(request, problems).read(source, Path.of(source.name()))));
+        inMemory.ifPresent(source -> playbooks.add(reader.read(source, Path.of(source.name()))));
         inventory.ifPresent(i -> checkConnections(i, playbooks, request.extra(), problems));
         if (sources.isEmpty()) {
             warnIfInventoryMissing(problems);
