@@ -87,10 +87,10 @@ public final class AnsibleUserModule implements Module<AnsibleUserArguments, Ans
                         && earlier.stream().anyMatch(act -> act.subject().equals("user " + name)));
     }
 
-    /** Tasks that give files to a new user cannot be planned until the account exists. */
+    /** Later tasks depend on the user's existence, IDs and home directory. */
     @Override
     public boolean changesAnything(ModuleCall<AnsibleUserArguments> call, List<Act> acts) {
-        return acts.getFirst().kind() == Act.Kind.CREATE;
+        return true;
     }
 
     @Override

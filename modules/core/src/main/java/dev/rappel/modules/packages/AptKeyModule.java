@@ -36,7 +36,13 @@ public final class AptKeyModule extends ConfigModule<AptKeyArguments, Optional<A
      * @param offered the keys and subkeys in the task's source, if it was read
      */
     public record Keys(
-            boolean root, boolean keyringMissing, String id, List<Key> trusted, String material, List<Key> offered) {}
+            boolean root,
+            boolean hasAgent,
+            boolean keyringMissing,
+            String id,
+            List<Key> trusted,
+            String material,
+            List<Key> offered) {}
 
     /** A key or subkey, by its long ID. */
     public record Key(String id, boolean primary, boolean expired) {
@@ -93,6 +99,7 @@ public final class AptKeyModule extends ConfigModule<AptKeyArguments, Optional<A
         }
         return Optional.of(new Keys(
                 flags.getOrDefault("me", "").equals("0"),
+                flags.containsKey("agent"),
                 flags.containsKey("missing"),
                 id,
                 trusted,
@@ -163,6 +170,12 @@ public final class AptKeyModule extends ConfigModule<AptKeyArguments, Optional<A
         boolean wanted = call.args().state() == Presence.PRESENT;
         if (has(keys.trusted(), id) == wanted) {
             return;
+        }
+        if (!keys.hasAgent()) {
+            change.block(
+                    "apt-key cannot import keys without gpg-agent",
+                    "install `gnupg` in an earlier task",
+                    Change.Lifted.BY_PROGRAMS);
         }
         Step add = ScriptFactory.step(SCRIPT, "add", keyring, keys.material());
         if (!wanted) {

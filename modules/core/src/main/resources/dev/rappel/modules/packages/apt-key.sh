@@ -10,6 +10,7 @@ case $operation in
 list)
   if ! command -v apt-key > /dev/null || ! command -v gpg > /dev/null; then echo unavailable=yes; exit 0; fi
   echo "me=$(id -u)"
+  ! command -v gpg-agent > /dev/null || echo agent=yes
   exists || { echo missing=yes; exit 0; }
   apt_key adv --list-public-keys --with-colons
   ;;
