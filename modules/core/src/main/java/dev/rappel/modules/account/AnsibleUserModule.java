@@ -184,8 +184,13 @@ public final class AnsibleUserModule implements Module<AnsibleUserArguments, Ans
                 "home-back",
                 before.user().entry().orElseThrow().home(),
                 call.args().home().orElseThrow());
+        // A generated key is deleted where it was created, before the directory moves back.
         return new Undo.Steps(
-                Stream.concat(Stream.of(moveBack), steps.steps().stream()).toList(), steps.then(), steps.tidy());
+                Stream.of(steps.then(), List.of(moveBack), steps.steps())
+                        .flatMap(List::stream)
+                        .toList(),
+                List.of(),
+                steps.tidy());
     }
 
     @Override

@@ -89,6 +89,13 @@ public final class AuthorizedKeyModule
     @Override
     public Optional<KeyFile> predict(
             Optional<KeyFile> observed, ModuleCall<AuthorizedKeyArguments> call, List<Act> earlier) {
+        // The user's home directory and IDs are not known until that task has run.
+        if (call.done().isEmpty()
+                && earlier.stream()
+                        .anyMatch(act ->
+                                act.subject().equals("user " + call.args().user()))) {
+            return Optional.empty();
+        }
         return observed.map(keys -> new KeyFile(
                 keys.file().after(earlier),
                 keys.directory().after(earlier),
@@ -104,7 +111,7 @@ public final class AuthorizedKeyModule
             change.block(
                     "user `" + args.user() + "` does not exist on the host",
                     "create the user first, or correct `user`",
-                    Change.Lifted.BY_PROGRAMS);
+                    Change.Lifted.BY_ACTS);
             return;
         }
         KeyFile keys = state.get();
