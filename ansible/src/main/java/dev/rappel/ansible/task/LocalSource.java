@@ -36,7 +36,8 @@ public final class LocalSource {
     }
 
     /**
-     * Returns the absolute path of a file, or the first place where it is expected. A trailing slash is kept.
+     * Returns the absolute path of a file, or the first place where it is expected. A trailing slash is kept,
+     * and a URL is returned as it is.
      *
      * @param isRemote whether the file is on the host instead, in which case the name is returned as it is
      */
@@ -44,6 +45,7 @@ public final class LocalSource {
         return name.thenRevealed((value, scope) -> isRemote.then((remote, _) -> {
                     if (!(value instanceof Value.Text(String text))
                             || text.isEmpty()
+                            || text.contains("://")
                             || Coercion.truth(remote).orElse(false)) {
                         return new Binding.Known(value);
                     }
