@@ -37,7 +37,7 @@ public final class AnsibleWaitForModule implements WaitingModule<AnsibleWaitForA
         if (args.onlySleeps()) {
             return Act.quiet(Act.Kind.CHECK, "sleep", ((long) args.delay() + args.timeout()) + "s");
         }
-        return Act.quiet(Act.Kind.CHECK, subject(args), state(args) + " within " + args.timeout() + "s");
+        return Act.quiet(Act.Kind.CHECK, subject(args), goal(args) + " within " + args.timeout() + "s");
     }
 
     @Override
@@ -60,11 +60,11 @@ public final class AnsibleWaitForModule implements WaitingModule<AnsibleWaitForA
                 return succeeded(call, probe.match(), time);
             }
             seen = probe.seen();
-            host.reportProgress("waiting until %s is %s %s: %s".formatted(subject(args), state(args), time, seen));
+            host.reportProgress("waiting until %s is %s %s: %s".formatted(subject(args), goal(args), time, seen));
             WaitingModule.sleep(host, args.sleep(), time);
         }
         String message = args.msg()
-                .orElse("Timeout when waiting for %s to be %s: %s".formatted(subject(args), state(args), seen));
+                .orElse("Timeout when waiting for %s to be %s: %s".formatted(subject(args), goal(args), seen));
         return new ResultBuilder()
                 .put("failed", true)
                 .put("msg", call.text("msg", message))
@@ -123,6 +123,11 @@ public final class AnsibleWaitForModule implements WaitingModule<AnsibleWaitForA
 
     private static String subject(AnsibleWaitForArguments args) {
         return args.path().orElseGet(() -> args.host() + ":" + args.port().orElseThrow());
+    }
+
+    /** The state for display: a file is present, whatever the task calls it. */
+    private static String goal(AnsibleWaitForArguments args) {
+        return args.path().isPresent() && args.condition().wanted() ? "present" : state(args);
     }
 
     private static String state(AnsibleWaitForArguments args) {
