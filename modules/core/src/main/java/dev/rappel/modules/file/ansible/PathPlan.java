@@ -80,7 +80,7 @@ final class PathPlan {
     void ensureDirectory(PathQuery query, Permissions permissions) throws BlockedException {
         PathState state = state(query);
         switch (state.at()) {
-            case PathEntry.Absent _ -> createDirectories(state, place(query), permissions);
+            case PathEntry.Absent _ -> createDirectories(state, place(query), permissions, true);
             case PathEntry.Directory _ -> setPermissions(query, permissions);
             default ->
                 throw new BlockedException(
@@ -92,11 +92,16 @@ final class PathPlan {
     /** Creates the missing parents of a path. */
     void createParents(PathQuery query, Permissions permissions) throws BlockedException {
         if (state(query).at() instanceof PathEntry.Absent) {
-            createDirectories(state(query), place(query).parent(), permissions);
+            createDirectories(state(query), place(query).parent(), permissions, false);
         }
     }
 
-    private void createDirectories(PathState state, HostPath deepest, Permissions permissions) throws BlockedException {
+    /**
+     * @param stepwise whether each directory gets its permissions before the next is created, so that they determine
+     *     the group that it inherits. Ansible does that in {@code file}, but not for the parents of a file
+     */
+    private void createDirectories(PathState state, HostPath deepest, Permissions permissions, boolean stepwise)
+            throws BlockedException {
         if (!state.above().isDirectory()) {
             throw new BlockedException(state.above().path().text() + " is not a directory", "correct the path");
         }
@@ -117,11 +122,13 @@ final class PathPlan {
                                     PathChangeSteps.directory(directory, owned))
                             .withEffects(List.of(new FileEffect.DirectoryCreated(directory, owned))),
                     new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_DIRECTORIES, directory.text()))));
-            inherits = NearestParent.isSetgid(owned);
-            initial = owned(
-                    state.own(initial.mode()),
-                    inherits ? owned.gid() : state.me().gid(),
-                    inherits ? owned.group() : state.me().group());
+            if (stepwise) {
+                inherits = NearestParent.isSetgid(owned);
+                initial = owned(
+                        state.own(initial.mode()),
+                        inherits ? owned.gid() : state.me().gid(),
+                        inherits ? owned.group() : state.me().group());
+            }
         }
     }
 

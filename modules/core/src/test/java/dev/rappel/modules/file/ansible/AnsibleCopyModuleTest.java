@@ -33,6 +33,13 @@ class AnsibleCopyModuleTest extends FileModulesFixture {
     }
 
     @Test
+    void creates_all_parents_before_it_sets_their_mode() throws Exception {
+        sh("echo x >a; mkdir s; chmod 2755 s");
+        apply(copy, "src: @/a, dest: @/s/n/m/, directory_mode: o-rx");
+        assertThat(modes("s")).isEqualTo("n/m/a:f644 n/m:d2750 n:d2750");
+    }
+
+    @Test
     void copies_directories() throws Exception {
         sh("mkdir -p t/s/e out; echo 1 >t/a; echo 2 >t/s/b; chmod 700 t/a t/s; ln -s a t/l; ln -s none t/x");
         apply(copy, "src: @/t, dest: @/out, mode: '0640'");
