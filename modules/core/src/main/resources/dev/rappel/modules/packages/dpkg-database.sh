@@ -11,8 +11,7 @@ echo "now=$(date +%s)"
 echo "refreshed=$(stat -c %Y $stamp 2>/dev/null || echo 0)"
 echo "architecture=$(dpkg --print-architecture)"
 for list in /var/lib/apt/lists/*_Packages*; do
-  [ ! -e "$list" ] || echo lists=yes
-  break
+  [ ! -e "$list" ] || { echo lists=yes; break; }
 done
 ! command -v aptitude > /dev/null || echo aptitude=yes
 for constraint in "$@"; do
