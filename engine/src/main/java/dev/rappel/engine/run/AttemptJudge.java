@@ -73,7 +73,7 @@ record AttemptJudge(
             when failed.tolerable() && task().results().toleratesFailure() ->
                 judge(
                         new AttemptResult.Succeeded(
-                                RegisteredResultBuilder.failed(failed.failure().getMessage()),
+                                RegisteredResultBuilder.failed(message(failed.failure())),
                                 false,
                                 ModuleCall.nothing(),
                                 Optional.empty(),
@@ -123,6 +123,11 @@ record AttemptJudge(
                         new AttemptResult.Failed(failure, retry),
                         Optional.empty(),
                         Optional.of(judged.result()).filter(_ -> judged.hasFailed()));
+    }
+
+    /** Returns a module's error as the plan reports it. The summary of a blocked call is only the task's title. */
+    private static String message(Failure failure) {
+        return failure.kind() == Failure.Kind.REFUSED ? failure.why() : failure.getMessage();
     }
 
     private static Value.MapValue failed(Value.MapValue result) {
