@@ -164,7 +164,7 @@ record PlannedCallResult(
             Map<String, Value> facts,
             ResultJudge judge,
             BooleanSupplier mayDiffer) {
-        ResultJudge.Verdict verdict = judge.judge(judge.concealed(result), facts);
+        ResultJudge.Verdict verdict = judge.judge(judge.ofAttempt(result, 1), facts);
         if (!(verdict instanceof ResultJudge.Judged judged)) {
             return verdict instanceof ResultJudge.Undecided(CallResolution.Invalid(var error))
                             && !mayDiffer.getAsBoolean()
@@ -216,7 +216,7 @@ record PlannedCallResult(
         if (some.unknown().isEmpty()) {
             Value.MapValue result = RegisteredResultBuilder.of(module.result(some.promised(), ready.call()), changed);
             Map<String, Value> facts = learnedValues(module, some.promised(), ready, judge);
-            if (judge.judge(judge.concealed(result), facts) instanceof ResultJudge.Judged(var judged)) {
+            if (judge.judge(judge.ofAttempt(result, 1), facts) instanceof ResultJudge.Judged(var judged)) {
                 return known(outcome, judged, facts);
             }
         }

@@ -122,8 +122,15 @@ public record ResultJudge(TaskEvaluation iteration) {
                         instanceof CallResolution.Skipped);
     }
 
+    /** Returns a module's result as the task's conditions see it after the given one-based attempt. */
+    public Value.MapValue ofAttempt(Value.MapValue result, int number) {
+        return iteration.task().retry().isPresent() && rules().format().countsAttempts()
+                ? RegisteredResultBuilder.with(concealed(result), "attempts", new Value.Int(number))
+                : concealed(result);
+    }
+
     /** Marks every string of a result as secret if the task has {@code no_log}. */
-    public Value.MapValue concealed(Value.MapValue result) {
+    private Value.MapValue concealed(Value.MapValue result) {
         return hidesResult()
                 ? (Value.MapValue) UntypedDecoder.map(result, v -> v instanceof Value.Text ? new Value.Secret(v) : v)
                 : result;

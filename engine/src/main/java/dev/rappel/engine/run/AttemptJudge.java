@@ -92,10 +92,7 @@ record AttemptJudge(
     private Outcome judge(AttemptResult.Succeeded done, Optional<Failure> moduleError, int number) {
         SequencedMap<String, Value> facts = new LinkedHashMap<>(done.facts().fields());
         facts.putAll(judge.facts(done.result()));
-        Value.MapValue result = judge.concealed(done.result());
-        if (task().retry().isPresent() && task().results().format().countsAttempts()) {
-            result = RegisteredResultBuilder.with(result, "attempts", new Value.Int(number));
-        }
+        Value.MapValue result = judge.ofAttempt(done.result(), number);
         ResultJudge.Verdict verdict = judge.judge(result, facts);
         if (!(verdict instanceof ResultJudge.Judged judged)) {
             done.begun().ifPresent(StartedChange::markFailed);
