@@ -198,8 +198,7 @@ public final class AptModule implements Module<AptArguments, AptState> {
                 return new Undo.Impossible("the packages' configuration is deleted");
             }
             // A purge could delete configuration and data that were there before the package.
-            Undo undo = PackageTransaction.undo(
-                    before.plan().keepingConfiguration(), scripts.environment(), scripts.deadline());
+            Undo undo = PackageTransaction.undo(before.plan(), scripts.environment(), scripts.deadline());
             if (!(undo instanceof Undo.Steps packages)) {
                 return undo;
             }

@@ -25,7 +25,7 @@ public record AptState(
         PackagePlan plan,
         boolean obsoleteFiles,
         Optional<Change.Blocked<AptState>> blocker) {
-    private static final PackagePlan NO_CHANGES = new PackagePlan(true, List.of(), Set.of(), Set.of());
+    private static final PackagePlan NO_CHANGES = new PackagePlan(true, List.of(), Set.of());
 
     private static final Change.Blocked<AptState> OUTDATED = new Change.Blocked<>(
             "earlier tasks change what apt would do", "run those tasks first", Change.Lifted.BY_ACTS);

@@ -60,7 +60,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         String staleAfter = call.done().isEmpty() ? call.args().staleAfter() : "";
         if (call.args().name().isEmpty()) {
             return staleAfter.isEmpty()
-                    ? new ObservationMethod.Known<>(new PackagePlan(true, List.of(), Set.of(), Set.of()))
+                    ? new ObservationMethod.Known<>(new PackagePlan(true, List.of(), Set.of()))
                     : new ObservationMethod.Scripted<>(
                             script("age", QUERY_TIMEOUT, staleAfter, call, List.of())
                                     .withImpact(Script.Impact.NONE),
@@ -123,12 +123,11 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         if (changes.isEmpty()) {
             return new Change.Some<>(
                     List.of(Act.quiet(Act.Kind.CHANGE, "lists of packages", "updated", step)),
-                    new PackagePlan(true, List.of(), Set.of(), Set.of()),
+                    new PackagePlan(true, List.of(), Set.of()),
                     Set.of());
         }
         Act act = PackageTransaction.act(state, step);
-        return new Change.Some<>(
-                List.of(act), new PackagePlan(true, List.of(), state.available(), state.configured()), Set.of(CHANGES));
+        return new Change.Some<>(List.of(act), new PackagePlan(true, List.of(), state.available()), Set.of(CHANGES));
     }
 
     @Override

@@ -21,39 +21,22 @@ import java.util.stream.Collectors;
  * @param root whether the task's user may change packages
  * @param changes in the package manager's order
  * @param available the {@code name=version} of those packages that the repositories still offer
- * @param configured removed packages whose configuration files remain
  * @param stale whether the package lists need a refresh, for a task that names no package
  * @param units the services of the changed packages
  */
 public record PackagePlan(
-        boolean root,
-        List<Changed> changes,
-        Set<String> available,
-        Set<String> configured,
-        boolean stale,
-        PackageUnits units) {
+        boolean root, List<Changed> changes, Set<String> available, boolean stale, PackageUnits units) {
 
-    PackagePlan(boolean root, List<Changed> changes, Set<String> available, Set<String> configured) {
-        this(root, changes, available, configured, false, PackageUnits.NONE);
-    }
-
-    /** Returns a copy whose rollback removes new packages without purging them. */
-    PackagePlan keepingConfiguration() {
-        return new PackagePlan(
-                root,
-                changes,
-                available,
-                changes.stream().map(Changed::name).collect(Collectors.toSet()),
-                stale,
-                units);
+    PackagePlan(boolean root, List<Changed> changes, Set<String> available) {
+        this(root, changes, available, false, PackageUnits.NONE);
     }
 
     PackagePlan with(List<Changed> remaining) {
-        return new PackagePlan(root, remaining, available, configured, stale, units);
+        return new PackagePlan(root, remaining, available, stale, units);
     }
 
     PackagePlan with(PackageUnits predicted) {
-        return new PackagePlan(root, changes, available, configured, stale, predicted);
+        return new PackagePlan(root, changes, available, stale, predicted);
     }
 
     /**
@@ -102,7 +85,7 @@ public record PackagePlan(
         Set<String> sources = new HashSet<>(available);
         earlier.forEach(one -> one.after().ifPresent(version -> sources.add(one.name() + "=" + version)));
         return new PackagePlan(
-                root, left.values().stream().flatMap(List::stream).toList(), sources, configured, stale, units);
+                root, left.values().stream().flatMap(List::stream).toList(), sources, stale, units);
     }
 
     /**
@@ -138,8 +121,7 @@ public record PackagePlan(
             throw refused(reply);
         }
         List<String> lines = reply.lines();
-        return new PackagePlan(
-                lines.contains("me=0"), List.of(), Set.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE);
+        return new PackagePlan(lines.contains("me=0"), List.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE);
     }
 
     static PackagePlan read(ScriptResult reply) throws Failure {
@@ -151,7 +133,6 @@ public record PackagePlan(
         List<String> plan = lines.subList(0, end < 0 ? lines.size() : end);
         List<String> rest = lines.subList(plan.size(), lines.size());
         Set<String> available = new HashSet<>();
-        Set<String> configured = new HashSet<>();
         Map<String, String> installed = new HashMap<>();
         for (String line : rest) {
             String[] words = line.split(" ", -1);
@@ -160,8 +141,6 @@ public record PackagePlan(
                 available.add(there.group(1) + "=" + there.group(2).replaceFirst("^0:", ""));
             } else if (words.length == 3 && words[0].equals("rpm")) {
                 installed.put(words[1], words[2]);
-            } else if (words.length == 3 && line.endsWith(" config-files")) {
-                configured.add(words[1]);
             }
         }
         List<Changed> changes = switch (plan.stream()
@@ -179,7 +158,7 @@ public record PackagePlan(
                 available.add(found.get("name") + "=" + found.get("edition"));
             }
         }
-        return new PackagePlan(lines.contains("me=0"), changes, available, configured).with(PackageUnits.parse(rest));
+        return new PackagePlan(lines.contains("me=0"), changes, available).with(PackageUnits.parse(rest));
     }
 
     /**

@@ -64,10 +64,8 @@ final class PackageTransaction {
                 return new Undo.Impossible(
                         "the host's repositories no longer provide " + old.get().replace("=", " "));
             }
-            boolean kept = before.configured().contains(one.name());
             back.add(old.map(spec -> one.after().isEmpty() ? "+" + spec : spec)
-                    .orElseGet(() ->
-                            (kept ? "~" : "-") + one.name() + "=" + one.after().orElseThrow()));
+                    .orElseGet(() -> "-" + one.name() + "=" + one.after().orElseThrow()));
         }
         Stream<String> parameters = Stream.concat(Stream.of("back", "present", ""), back.stream());
         return new Undo.Steps(List.of(new Step.Run(script(parameters, environment, deadline))));

@@ -215,20 +215,20 @@ look_zypper() {
   [ -z "$all" ] || [ "$there" = ' *' ] || run_zypper --xmlout search --details --match-exact $all
 }
 
-# Rolls packages back: name=version returns to that version, +name=version is installed again, -name=version is removed,
-# and ~name=version is removed but for its configuration. rpm keeps several versions of a kernel, so the version matters.
+# Rolls packages back: name=version returns to that version, +name=version is installed again, and -name=version is
+# removed. Nothing is purged: that would delete configuration and data that were there before.
+# rpm keeps several versions of a kernel, so the version matters.
 back() {
-  old= names= gone= rest= removed=
+  old= names= gone= removed=
   for n in "$@"; do
-    case $tool/$n in apt/[-~]*) n=${n%%=*} ;; */+*) n=${n#+} removed="$removed $n" ;; esac
+    case $tool/$n in apt/-*) n=${n%%=*} ;; */+*) n=${n#+} removed="$removed $n" ;; esac
     case $n in
     -*) ! begun "${n#-}" || gone="$gone ${n#-}" ;;
-    '~'*) ! begun "${n#?}" || rest="$rest ${n#?}" ;;
     *) has "$n" || { old="$old $n" names="$names ${n%%=*}"; } ;;
     esac
   done
   # Nothing was changed, as while another program was at work.
-  [ -n "$old$gone$rest" ] || return 0
+  [ -n "$old$gone" ] || return 0
   n=0
   while [ -n "$(busy)" ] && [ $n -lt 600 ]; do n=$((n + 1)); sleep 1; done
   # A removed package may have been obsoleted by a new one, which must go in the transaction that brings it back.
@@ -238,8 +238,7 @@ back() {
     # Those that were installed for others count as such again.
     auto=$([ -z "$names" ] || apt-mark showauto $names)
     # All at once: what goes may be needed by what is there now.
-    apt-get $apt_change install $old $(for n in $gone $rest; do echo "$n-"; done) || return
-    [ -z "$gone" ] || dpkg --purge $gone || return
+    apt-get $apt_change install $old $(for n in $gone; do echo "$n-"; done) || return
     [ -z "$auto" ] || apt-mark auto $auto
     ;;
   zypper)

@@ -139,7 +139,7 @@ class AptModuleTest {
     void aRollbackDoesNotPurge() throws Exception {
         Undo.Steps undo =
                 (Undo.Steps) Rounds.run(host, apt, call("{name: [tool]}")).undo();
-        assertThat(((Step.Run) undo.steps().getLast()).script().parameters()).endsWith(new Value.Text("~tool=1.0"));
+        assertThat(((Step.Run) undo.steps().getLast()).script().parameters()).endsWith(new Value.Text("-tool=1.0"));
     }
 
     @Test

@@ -38,7 +38,7 @@ class PackagePlanTest {
                 Map.of(),
                 0,
                 Duration.ofMinutes(1));
-        return new PackagePlan(true, observed, Set.of(), Set.of())
+        return new PackagePlan(true, observed, Set.of())
                 .after(Arrays.asList(earlier), args)
                 .changes();
     }
