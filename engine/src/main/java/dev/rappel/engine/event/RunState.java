@@ -50,9 +50,22 @@ public final class RunState {
         private final Map<Followed, Integer> reached = new HashMap<>();
 
         private int acts;
+        private TaskEnd lastCounted = TaskEnd.SKIPPED;
 
         int count(TaskEnd end) {
             return ends.getOrDefault(end, 0);
+        }
+
+        /** @param merged whether the iteration counts together with the previous one, as in Ansible's recap */
+        void count(TaskEnd end, boolean merged) {
+            if (merged) {
+                if (end == TaskEnd.SKIPPED || (end == TaskEnd.SAME && lastCounted != TaskEnd.SKIPPED)) {
+                    return;
+                }
+                ends.merge(lastCounted, -1, Integer::sum);
+            }
+            ends.merge(end, 1, Integer::sum);
+            lastCounted = end;
         }
     }
 
@@ -159,7 +172,9 @@ public final class RunState {
     /** Records the end of a task. A failed task counts as unfinished until it is rolled back. */
     private void end(TaskPlace place, TaskEnd end) {
         HostState host = of(place.host());
-        host.ends.merge(end, 1, Integer::sum);
+        boolean countsLoopOnce =
+                plan.filter(approved -> approved.request().ansible()).isPresent();
+        host.count(end, countsLoopOnce && place.iteration() > 0);
         if (end == TaskEnd.CHANGED) {
             host.reported.add(task(place));
         } else if (end == TaskEnd.SAME && !host.reported.contains(task(place))) {
