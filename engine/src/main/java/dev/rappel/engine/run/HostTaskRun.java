@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.FollowUps;
@@ -294,6 +295,10 @@ final class HostTaskRun {
             Event.TaskPlace place, String on, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
         reportResult(place, success.result(), success.facts());
         results.add(success.result());
+        // The task has declared that its command changed nothing, so a rollback is complete without it.
+        success.begun()
+                .filter(change -> !success.changed() && change.undo() instanceof Undo.Impossible && !change.disrupts())
+                .ifPresent(change -> context.changes().commit(host.name(), change));
         if (task.results().delegateFacts()) {
             success.facts().fields().forEach((name, value) -> context.values().put(on, name, value));
         } else {

@@ -106,6 +106,13 @@ final class StartedChanges {
         return needed;
     }
 
+    /** Excludes one change from rollback. */
+    synchronized void commit(String host, StartedChange change) {
+        if (entryOf(host).begun.contains(change)) {
+            commit(entryOf(host), List.of(change));
+        }
+    }
+
     private static void commit(HostChanges entry, List<StartedChange> begun) {
         entry.settled.addAll(begun);
         entry.begun.removeAll(begun);
