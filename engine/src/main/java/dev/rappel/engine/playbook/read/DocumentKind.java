@@ -79,8 +79,7 @@ public enum DocumentKind {
     }
 
     private static boolean isRole(Path directory) {
-        return Files.isRegularFile(directory.resolve("tasks/main.yml"))
-                || Files.isRegularFile(directory.resolve("tasks/main.yaml"));
+        return Files.isDirectory(directory.resolve("tasks")) || Files.isRegularFile(directory.resolve("meta/main.yml"));
     }
 
     private static boolean beginsWithSection(SourceText source) {
