@@ -1,7 +1,7 @@
 jinja_root: /srv/differential/jinja
 jinja_port: 2379
 jinja_config:
-  name: "{{ inventory_hostname }}"
+  name: "{{ ansible_user }}"
   urls: ["https://[fd00::1]:{{ jinja_port }}"]
   quoted: "yes"
   optional: "{{ jinja_unset | default(omit) }}"

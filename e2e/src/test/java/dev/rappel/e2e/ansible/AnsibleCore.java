@@ -1,0 +1,64 @@
+package dev.rappel.e2e.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.LocalCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/** ansible-core from PyPI, installed once into the user's cache. */
+final class AnsibleCore {
+    private static final String CORE = "ansible-core==2.19.15";
+    private static final String COLLECTIONS = "ansible==12.3.0";
+    private static final Pattern CHANGED = Pattern.compile("(?m)^\\S+ +: ok=\\d+ +changed=(\\d+) ");
+
+    private final Path environment;
+
+    private AnsibleCore(Path environment) {
+        this.environment = environment;
+    }
+
+    static AnsibleCore install() throws Exception {
+        Path environment = CacheDirectory.ofThisUser().root().resolve(CORE + "," + COLLECTIONS);
+        Path complete = environment.resolve("installed");
+        if (!Files.exists(complete)) {
+            LocalCommand.of("python3", "-m", "venv", "--clear", environment.toString())
+                    .expect();
+            LocalCommand.of(
+                            environment.resolve("bin/pip").toString(),
+                            "install",
+                            "--quiet",
+                            "--no-compile",
+                            CORE,
+                            COLLECTIONS)
+                    .within(Duration.ofMinutes(10))
+                    .expect();
+            Files.createFile(complete);
+        }
+        return new AnsibleCore(environment);
+    }
+
+    /** Runs a playbook on one host, and returns the number of tasks that reported a change. */
+    int run(Path directory, String playbook, String host) throws Exception {
+        LocalCommand.Result result = LocalCommand.of(
+                        environment.resolve("bin/ansible-playbook").toString(), playbook, "-i", "hosts.yml", "-l", host)
+                .in(directory)
+                .with("LC_ALL", "C.UTF-8")
+                .with("ANSIBLE_HOME", directory.resolve("ansible-home").toString())
+                // The usual directory would be too long for a socket's path.
+                .with("ANSIBLE_SSH_CONTROL_PATH_DIR", System.getProperty("java.io.tmpdir"))
+                .with("ANSIBLE_SSH_ARGS", "-o ControlMaster=auto -o ControlPersist=5s")
+                .with("ANSIBLE_PIPELINING", "true")
+                .within(Duration.ofMinutes(10))
+                .run();
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+        return Integer.parseInt(CHANGED.matcher(result.out())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
+    }
+}

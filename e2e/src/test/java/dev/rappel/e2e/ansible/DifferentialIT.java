@@ -1,0 +1,72 @@
+package dev.rappel.e2e.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.e2e.commands.Site;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The same roles on two equal hosts, one run by ansible-core and the other by Rappel. */
+@LabTest
+@Tag("modules")
+final class DifferentialIT {
+    private static final String ANSIBLE = "host1";
+    private static final String RAPPEL = "host2";
+    private static final Path SOURCES = Path.of("src/test/resources/ansible");
+
+    @Test
+    void both_leave_the_same_state_and_report_the_same_changes_twice(@TempDir Path directory) throws Exception {
+        try (ExecutorService background = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<AnsibleCore> installing = background.submit(AnsibleCore::install);
+            Site site = Site.up("it-differential", 2, directory);
+            try {
+                LocalCommand.of("cp", "-r", SOURCES + "/.", directory.toString())
+                        .expect();
+                Parallel.all(List.of(ANSIBLE, RAPPEL), host -> script(site, host, "prepare.sh"));
+                for (String round : List.of("first run", "second run")) {
+                    Future<Integer> expected =
+                            background.submit(() -> installing.get().run(directory, "site.yml", ANSIBLE));
+                    int changed = runRappel(site);
+
+                    assertThat(changed).as("changed tasks of the " + round).isEqualTo(expected.get());
+                    assertThat(script(site, RAPPEL, "state.sh").lines().toList())
+                            .as("state after the " + round)
+                            .anyMatch(line -> line.contains("/srv/differential/"))
+                            .containsExactlyElementsOf(
+                                    script(site, ANSIBLE, "state.sh").lines().toList());
+                }
+            } finally {
+                site.down();
+            }
+        }
+    }
+
+    /** Returns the number of changed tasks. */
+    private static int runRappel(Site site) throws Exception {
+        LocalCommand.Result result = site.rappel("run", "--ansible", "site.yml", "-i", "hosts.yml", "-l", RAPPEL, "-y")
+                .run();
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+        return ((Event.RunEnded) site.journal().getLast()).hosts().getFirst().changed();
+    }
+
+    private static String script(Site site, String host, String name) {
+        try {
+            LocalCommand.Result result = site.host(host).exec(Files.readString(SOURCES.resolve(name)));
+            assertThat(result.ok()).as(result.out() + result.err()).isTrue();
+            return result.out();
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot run " + name + " on " + host, e);
+        }
+    }
+}
