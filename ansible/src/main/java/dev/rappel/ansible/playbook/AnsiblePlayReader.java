@@ -22,6 +22,7 @@ import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,8 +60,9 @@ final class AnsiblePlayReader {
         rejectUnsupported();
         PlaybookContext context = playbook.context();
         Path directory = YamlFiles.directoryOf(file);
-        Optional<Inventory> inventory =
-                context.inventory().map(all -> all.withPlaybookVars(directory, playbook.problems()));
+        Optional<Inventory> inventory = context.inventory()
+                .map(all -> all.withPlaybookVars(directory, playbook.problems()))
+                .map(this::withLocalConnection);
         PlayVariables variables =
                 new PlayVariables(playbook.variables(), inventory, MagicVariables.ofRun(context, directory));
         TaskSequence sequence = new TaskSequence(span);
@@ -85,11 +87,14 @@ final class AnsiblePlayReader {
         TaskExpander expander = new TaskExpander(
                 playbook, new StaticValues(hosts, playbook.variables().assigned()), directory, strategy.rolls());
         List<RoleUse> roles = expander.roles().load(YamlFiles.list(Nodes.get(node, "roles"), "roles"), place);
-        variables.describe(MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, strategy, roles));
+        variables.describe(MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, strategy, roles, expander.meta()));
         if (settings.flag("gather_facts", true) && (Nodes.get(node, "tags").isEmpty() || expander.isSelected(place))) {
             expander.gatherFacts(place, span);
         }
         expandTasks(expander, roles, place);
+        List<RoleUse> named = Stream.concat(roles.stream(), expander.roles().imported().stream())
+                .toList();
+        variables.describe(MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, strategy, named, expander.meta()));
         TaskSequence.Built built = sequence.build(expander.roles().handlers().build());
         return Optional.of(new Play(
                 name,
@@ -109,12 +114,29 @@ final class AnsiblePlayReader {
                 span));
     }
 
+    /** Applies {@code connection: local} to a play for localhost, which the inventory may list without it. */
+    private Inventory withLocalConnection(Inventory inventory) {
+        boolean isLocal = Nodes.get(node, "connection")
+                        .map(String::valueOf)
+                        .filter("local"::equals)
+                        .isPresent()
+                && Nodes.get(node, "hosts")
+                        .map(String::valueOf)
+                        .filter(Inventory.LOCALHOST_NAMES::contains)
+                        .isPresent();
+        return isLocal
+                ? inventory.withDefaults(
+                        List.of(new InventoryVariable("ansible_connection", new Value.Text("local"), span)))
+                : inventory;
+    }
+
     private void expandTasks(TaskExpander expander, List<RoleUse> roles, Place place) throws Refusal {
         hostDependentFiles.forEach(name -> expander.variableIncludes().includeVarsFile(name, place));
+        roles.forEach(role -> expander.roles().addHandlers(role, place));
+        expander.roles().handlers().add(section("handlers"), place);
         expander.expand(section("pre_tasks"), place);
         expander.meta().flush(place, span);
         roles.forEach(role -> expander.roles().expand(role, place));
-        expander.roles().handlers().add(section("handlers"), place);
         expander.expand(section("tasks"), place);
         expander.meta().flush(place, span);
         expander.expand(section("post_tasks"), place);

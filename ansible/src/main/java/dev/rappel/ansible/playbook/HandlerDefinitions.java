@@ -11,8 +11,11 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -49,16 +52,32 @@ final class HandlerDefinitions {
         this.expander = expander;
     }
 
-    /** Adds the handlers of one file or play. Within it, the first one of a name wins. */
+    /** Adds the handlers of one file or play. A block hides what precedes it, and is hidden by what follows it. */
     void add(List<YamlNode> nodes, Place place) throws Refusal {
         if (place.output().isHandler()) {
             return; // The flush that is being expanded would not know them.
         }
-        Set<String> names = new HashSet<>();
-        for (Definition definition : read(nodes, place.with(new Copy(List.of())))) {
-            if (definition.name().map(names::add).orElse(true)) {
-                definitions.add(definition);
+        Place inner = place.with(new Copy(List.of()));
+        int start = 0;
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i) instanceof YamlNode.Mapping node && TaskExpander.isBlock(node)) {
+                addGroup(read(nodes.subList(start, i), inner));
+                addGroup(read(List.of(node), inner));
+                start = i + 1;
             }
+        }
+        addGroup(read(nodes.subList(start, nodes.size()), inner));
+    }
+
+    /** Adds adjacent handlers. Of those with the same name, only the first one that has a topic is notified by it. */
+    private void addGroup(List<Definition> group) {
+        Map<String, Set<String>> taken = new HashMap<>();
+        for (Definition definition : group) {
+            definition.name().ifPresent(name -> {
+                Set<String> topics = taken.computeIfAbsent(name, _ -> new HashSet<>());
+                definition.topics().removeIf(topic -> !topics.add(topic));
+            });
+            definitions.add(definition);
         }
     }
 
@@ -118,6 +137,7 @@ final class HandlerDefinitions {
             Definition definition = definitions.get(i);
             List<Definition> later = definitions.subList(i + 1, definitions.size()).stream()
                     .filter(other -> other.name().isPresent() && other.name().equals(definition.name()))
+                    .filter(other -> !Collections.disjoint(other.topics(), definition.topics()))
                     .toList();
             Set<String> own = new HashSet<>(definition.topics());
             later.forEach(other -> own.removeAll(other.topics()));

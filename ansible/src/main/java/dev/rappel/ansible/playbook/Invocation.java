@@ -33,6 +33,20 @@ record Invocation(YamlNode.Mapping node, Action action, Optional<Loop> loop, Pla
                         () -> Refusal.malformed("`" + action.name() + "` needs `" + argument + "`", action.span()));
     }
 
+    /** Rejects the keywords that a dynamic include would not pass on to its tasks, such as {@code become}. */
+    void checkIncludeKeywords() throws Refusal {
+        try {
+            Keywords.check(
+                    Nodes.only(
+                            node,
+                            entry -> Keywords.OF_TASKS.contains(entry.key().text())),
+                    Keywords.OF_INCLUDES,
+                    "`" + action.name() + "`");
+        } catch (Refusal refusal) {
+            throw refusal.help("put it under `apply`, or on an enclosing block");
+        }
+    }
+
     void rejectLoop() throws Refusal {
         if (loop.isPresent()) {
             throw Refusal.malformed(

@@ -10,6 +10,7 @@ import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -51,11 +52,12 @@ final class MagicVariables {
         return Layer.ofValues(values);
     }
 
-    /** @param roles the play's own {@code roles} */
-    static Layer ofPlay(String name, List<Host> hosts, Strategy strategy, List<RoleUse> roles) {
+    /** @param roles the play's own {@code roles} and those that it imports */
+    static Layer ofPlay(String name, List<Host> hosts, Strategy strategy, List<RoleUse> roles, MetaTasks meta) {
+        Evaluable remaining = meta.remaining(hosts);
         Evaluable all = Evaluable.of(texts(hosts.stream().map(Host::name).toList()));
         Evaluable batch = !strategy.rolls()
-                ? all
+                ? remaining
                 : strategy.isSerial(hosts.size())
                         ? Templates.sequence(List.of(scope -> scope.lookup("inventory_hostname")))
                         : unsupported(
@@ -67,7 +69,7 @@ final class MagicVariables {
                 .toList();
         Map<String, Evaluable> variables = new HashMap<>();
         variables.put("ansible_play_name", Evaluable.of(new Value.Text(name)));
-        variables.put("ansible_play_hosts", all);
+        variables.put("ansible_play_hosts", remaining);
         variables.put("ansible_play_hosts_all", all);
         variables.put("ansible_play_batch", batch);
         variables.put("play_hosts", batch);
@@ -89,7 +91,8 @@ final class MagicVariables {
     }
 
     /** @param users the roles that use it, outermost first */
-    static Layer ofRole(Role role, List<RoleUse> users) {
+    static Layer ofRole(RoleUse use, List<RoleUse> users) {
+        Role role = use.role();
         Map<String, Value> values = new HashMap<>();
         values.put("role_name", new Value.Text(role.name()));
         values.put("ansible_role_name", new Value.Text(role.qualifiedName()));
@@ -97,8 +100,13 @@ final class MagicVariables {
         values.put(
                 "ansible_collection_name",
                 role.collection().<Value>map(Value.Text::new).orElse(new Value.Nothing()));
-        if (!users.isEmpty()) {
-            List<Role> parents = users.reversed().stream().map(RoleUse::role).toList();
+        List<Role> parents = new ArrayList<>();
+        for (int i = 0; i < users.size(); i++) {
+            if ((i + 1 < users.size() ? users.get(i + 1) : use).isFromTask()) {
+                parents.addFirst(users.get(i).role());
+            }
+        }
+        if (!parents.isEmpty()) {
             values.put(
                     "ansible_parent_role_names",
                     texts(parents.stream().map(Role::qualifiedName).toList()));

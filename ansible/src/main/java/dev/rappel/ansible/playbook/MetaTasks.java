@@ -1,8 +1,11 @@
 package dev.rappel.ansible.playbook;
 
+import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.task.TaskCompiler;
 import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
@@ -11,12 +14,14 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Expands {@code meta} tasks, and tracks those after which a host leaves its role or play. */
 final class MetaTasks {
     private final TaskExpander expander;
     private final boolean rolls;
+    private final List<String> hostExits = new ArrayList<>();
     private final List<ConditionalInclude> playExits = new ArrayList<>();
     private final Map<RoleUse, List<ConditionalInclude>> roleExits = new IdentityHashMap<>();
 
@@ -31,18 +36,22 @@ final class MetaTasks {
         switch (name) {
             case "noop", "clear_host_errors" -> {} // A run does not continue after a host has failed.
             case "flush_handlers" -> flush(task);
-            case "end_host" -> playExits.add(exit(name, task, false));
+            case "end_host" -> {
+                String key = mark(task, false);
+                hostExits.add(key);
+                playExits.add(exit(name, key, task));
+            }
             case "end_play" -> {
                 if (rolls) {
                     throw Refusal.unsupported("`end_play` in a play with `serial`", node.span());
                 }
-                playExits.add(exit(name, task, true));
+                playExits.add(exit(name, mark(task, true), task));
             }
             case "end_role" -> {
                 RoleUse role = task.place()
                         .role()
                         .orElseThrow(() -> Refusal.malformed("`end_role` is outside a role", node.span()));
-                ConditionalInclude exit = exit(name, task, false);
+                ConditionalInclude exit = exit(name, mark(task, false), task);
                 roleExits.computeIfAbsent(role, _ -> new ArrayList<>()).add(exit);
             }
             default -> throw Refusal.unsupported("`meta: " + name + "`", node.span());
@@ -65,11 +74,9 @@ final class MetaTasks {
         place.output().flush(place.context().within(notEnded(place)).includes(), span);
     }
 
-    private ConditionalInclude exit(String name, Invocation task, boolean forAllHosts) {
+    private static ConditionalInclude exit(String name, String key, Invocation task) {
         return Marker.notReached(
-                        mark(task, forAllHosts),
-                        "`" + name + "` was not reached",
-                        task.action().span())
+                        key, "`" + name + "` was not reached", task.action().span())
                 .toInclude(name);
     }
 
@@ -83,6 +90,30 @@ final class MetaTasks {
                 forAllHosts,
                 task.place());
         return key;
+    }
+
+    /** Returns the names of the hosts that have not reached an {@code end_host}. */
+    Evaluable remaining(List<Host> hosts) {
+        List<String> names = hosts.stream().map(Host::name).toList();
+        Binding all = new Binding.Known(MagicVariables.texts(names));
+        return scope -> {
+            if (hostExits.isEmpty()) {
+                return all;
+            }
+            List<String> remaining = new ArrayList<>();
+            for (String name : names) {
+                HostScope host = scope.on(name).orElseThrow();
+                Optional<Binding> exit = hostExits.stream()
+                        .flatMap(key -> host.learned(key).stream())
+                        .findFirst();
+                if (exit.isEmpty()) {
+                    remaining.add(name);
+                } else if (exit.get() instanceof Binding.Unknown unknown) {
+                    return unknown;
+                }
+            }
+            return new Binding.Known(MagicVariables.texts(remaining));
+        };
     }
 
     /** Returns the conditions that a host has not left the play or an enclosing role before this place. */

@@ -64,12 +64,13 @@ final class NativePlayRoles {
                 play.strategy().rolls());
         List<RoleUse> roles = expander.roles().load(Nodes.elements(play.node(), "roles"), place);
         String name = Nodes.get(play.node(), "name").map(String::valueOf).orElse("");
-        variables.describe(MagicVariables.ofPlay(name, play.hosts(), play.strategy(), roles));
+        variables.describe(MagicVariables.ofPlay(name, play.hosts(), play.strategy(), roles, expander.meta()));
         if (Nodes.get(play.node(), "gather_facts")
                 .filter(flag -> Nodes.is(flag, false))
                 .isEmpty()) {
             expander.gatherFacts(place, span);
         }
+        roles.forEach(role -> expander.roles().addHandlers(role, place));
         roles.forEach(role -> expander.roles().expand(role, place));
         return expander.roles().handlers().build();
     }

@@ -87,8 +87,7 @@ record Place(TaskContext context, List<RoleUse> roles, List<Path> files, boolean
     }
 
     Place inRole(RoleUse use) {
-        VariableStack variables =
-                variables().inRole(use.layers(roles)).withMagic(MagicVariables.ofRole(use.role(), roles));
+        VariableStack variables = variables().inRole(use.layers(roles)).withMagic(MagicVariables.ofRole(use, roles));
         return new Place(context.withKeywords(use.entry()).with(variables), append(roles, use), files, isGuess, output);
     }
 
@@ -114,17 +113,22 @@ record Place(TaskContext context, List<RoleUse> roles, List<Path> files, boolean
      * @param isImport whether the directory of the current file comes before that of the role
      */
     List<Path> taskDirectories(boolean isImport) {
-        List<Path> own = role().stream()
-                .map(use -> use.role().path())
-                .flatMap(path -> output.isHandler()
-                        ? Stream.of(path.resolve("handlers"), path.resolve("tasks"))
-                        : Stream.of(path.resolve("tasks")))
-                .toList();
-        List<Path> directories = new ArrayList<>(
-                files.reversed().stream().map(YamlFiles::directoryOf).toList());
-        directories.addAll(isImport ? 1 : 0, own);
-        role().ifPresent(use ->
-                directories.add(directories.size() - 1, use.role().path()));
+        List<Path> enclosing =
+                files.reversed().stream().map(YamlFiles::directoryOf).toList();
+        if (role().isEmpty()) {
+            return enclosing.stream().distinct().toList();
+        }
+        Path role = role().orElseThrow().role().path();
+        List<Path> directories = new ArrayList<>(isImport ? enclosing.subList(0, 1) : List.of());
+        if (output.isHandler()) {
+            directories.add(role.resolve("handlers"));
+        }
+        for (Path directory : isImport ? List.of(role) : List.of(role, playbookDirectory())) {
+            directories.addAll(List.of(directory.resolve("tasks"), directory));
+        }
+        for (Path directory : enclosing) {
+            directories.addAll(isImport ? List.of(directory) : List.of(directory.resolve("tasks"), directory));
+        }
         return directories.stream().distinct().toList();
     }
 

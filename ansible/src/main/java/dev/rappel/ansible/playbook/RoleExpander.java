@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.task.Coercion;
 import dev.rappel.ansible.task.Conditions;
 import dev.rappel.ansible.task.Keywords;
+import dev.rappel.ansible.task.Loop;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.task.TaskCompiler;
@@ -38,6 +39,7 @@ final class RoleExpander {
     private final TaskExpander expander;
     private final RoleLoader loader;
     private final HandlerDefinitions handlers;
+    private final List<RoleUse> imported = new ArrayList<>();
 
     /** The conditions that the earlier uses of a role have not run, by the use's identity. */
     private final Map<List<Object>, List<ConditionalInclude>> notRunYet = new HashMap<>();
@@ -53,6 +55,11 @@ final class RoleExpander {
 
     HandlerDefinitions handlers() {
         return handlers;
+    }
+
+    /** Returns the roles of the {@code import_role} tasks that have been expanded. */
+    List<RoleUse> imported() {
+        return imported;
     }
 
     /** Loads a play's {@code roles} and makes their variables visible to the whole play. */
@@ -83,13 +90,15 @@ final class RoleExpander {
         String target =
                 ((Value.Scalar) expander.statics().evaluate(target(task), task.node(), place.variables())).written();
         RoleUse use = load(target, task, name);
+        imported.add(use);
         if (flag(task, "public", true)) {
             place.variables().play().export(use.exportedDefaults(), use.exportedVars());
         }
-        expand(use, place, flag(task, "allow_duplicates", true), flag(task, "rolespec_validate", true));
+        expand(use, place, task);
     }
 
     void includeRole(Invocation task) throws Refusal {
+        task.checkIncludeKeywords();
         task.action().allowOnly(Keywords.union(ARGUMENTS, Set.of("apply")));
         YamlNode name = name(task);
         Selection selection = expander.select(task, target(task));
@@ -97,7 +106,7 @@ final class RoleExpander {
                 selection.choices(expander.statics(), task.place().variables(), List::of, true);
         expander.store(selection, selection.expandedEntries(), task);
         for (Selection.Choice choice : choices.all()) {
-            Place place = task.included(selection, choice);
+            Place place = withParentParams(task.included(selection, choice));
             selection.markExpanded(choice);
             expander.attempt(place, name.span(), () -> {
                 RoleUse use = load(choice.target(), task, name);
@@ -107,9 +116,16 @@ final class RoleExpander {
                             layers.stream().map(layer -> layer.onlyIf(included)).toList();
                     place.variables().play().export(once.apply(use.exportedDefaults()), once.apply(use.exportedVars()));
                 }
-                expand(use, place, flag(task, "allow_duplicates", true), flag(task, "rolespec_validate", true));
+                expand(use, place, task);
             });
         }
+    }
+
+    /** As in Ansible, the parameters of the including role override the {@code vars} of {@code include_role}. */
+    private static Place withParentParams(Place place) {
+        return place.role()
+                .map(parent -> place.with(place.variables().withIncludeParams(parent.params())))
+                .orElse(place);
     }
 
     private static YamlNode name(Invocation task) throws Refusal {
@@ -146,23 +162,34 @@ final class RoleExpander {
                         .orElse(byDefault);
     }
 
-    private void expand(RoleUse use, Place outer, boolean repeats, boolean validates) {
+    /** Adds the handlers of a role and of its dependencies. */
+    void addHandlers(RoleUse use, Place outer) {
         Place place = outer.inRole(use);
-        SourceSpan span = Nodes.start(use.entry());
-        use.dependencies().forEach(dependency -> expand(dependency, place));
-        expander.attempt(place, span, () -> {
-            Optional<Path> handlerFile = file(use, "handlers", use.entryFiles().handlers());
-            if (handlerFile.isPresent()) {
-                handlers.add(
-                        expander.playbook().files().list(handlerFile.get(), "handlers"),
-                        place.inFile(handlerFile.get()));
-            }
-            if (repeats || !alreadyRun.contains(use.identity())) {
-                List<ConditionalInclude> first =
-                        repeats ? List.of() : notRunYet.getOrDefault(use.identity(), List.of());
-                expandTasks(use, place.with(place.context().within(first)), validates);
+        use.dependencies().forEach(dependency -> addHandlers(dependency, place));
+        expander.attempt(place, Nodes.start(use.entry()), () -> {
+            Optional<Path> file = file(use, "handlers", use.entryFiles().handlers());
+            if (file.isPresent()) {
+                handlers.add(expander.playbook().files().list(file.get(), "handlers"), place.inFile(file.get()));
             }
         });
+    }
+
+    /** Expands the role of an {@code import_role} or {@code include_role}. */
+    private void expand(RoleUse use, Place place, Invocation task) throws Refusal {
+        addHandlers(use, place);
+        expand(use, place, flag(task, "allow_duplicates", true), flag(task, "rolespec_validate", true));
+    }
+
+    private void expand(RoleUse use, Place outer, boolean repeats, boolean validates) {
+        Place place = outer.inRole(use);
+        use.dependencies().forEach(dependency -> expand(dependency, place));
+        if (repeats || !alreadyRun.contains(use.identity())) {
+            List<ConditionalInclude> first = repeats ? List.of() : notRunYet.getOrDefault(use.identity(), List.of());
+            expander.attempt(
+                    place,
+                    Nodes.start(use.entry()),
+                    () -> expandTasks(use, place.with(place.context().within(first)), validates));
+        }
     }
 
     private void expandTasks(RoleUse use, Place place, boolean validates) throws Refusal {
@@ -173,24 +200,55 @@ final class RoleExpander {
         if (check.isPresent()) {
             store("Check the arguments of " + use.role().name(), check.get(), conditions, place, span);
         }
-        int before = expander.playbook().taskCount();
         Optional<Path> file = file(use, "tasks", use.entryFiles().tasks());
-        if (file.isPresent()) {
-            expander.expand(file.get(), place, span);
+        if (file.isEmpty()) {
+            return;
         }
+        List<YamlNode> tasks = expander.playbook().files().list(file.get(), "tasks");
+        if (!use.isFromTask() && !use.allowsDuplicates() && tasks.stream().allMatch(RoleExpander::isConditional)) {
+            expandConditional(use, tasks, place.inFile(file.get()));
+            return;
+        }
+        int before = expander.playbook().taskCount();
+        expander.expand(file.get(), place, span);
         if (expander.playbook().taskCount() == before || use.allowsDuplicates()) {
             return;
         }
         if (conditions.isEmpty() && place.context().includes().isEmpty()) {
             alreadyRun.add(use.identity());
         } else {
-            String key =
-                    store("End of " + use.role().name(), Evaluable.of(new Value.Bool(true)), conditions, place, span);
-            notRunYet
-                    .computeIfAbsent(use.identity(), _ -> new ArrayList<>())
-                    .add(Marker.notReached(key, "the role has not run yet", span)
-                            .toInclude("first use"));
+            markRun(use, place, span);
         }
+    }
+
+    private static boolean isConditional(YamlNode node) {
+        return node instanceof YamlNode.Mapping task
+                && Nodes.get(task, "when").isPresent()
+                && task.entries().stream().noneMatch(Loop::isLoop);
+    }
+
+    /** Expands a role whose tasks may all be skipped, in which case Ansible runs it again at its next use. */
+    private void expandConditional(RoleUse use, List<YamlNode> tasks, Place place) throws Refusal {
+        for (YamlNode task : tasks) {
+            Place inner = place.inside(Nodes.mapping(task, "a task"));
+            if (expander.isSelected(inner)) {
+                markRun(use, inner, Nodes.start(task));
+            }
+            expander.expand(List.of(task), place);
+        }
+    }
+
+    /** Makes later uses of the role skip the hosts on which the conditions of this place are true. */
+    private void markRun(RoleUse use, Place place, SourceSpan span) {
+        String key = store(
+                "Mark " + use.role().name() + " as run",
+                Evaluable.of(new Value.Bool(true)),
+                Conditions.of(place.context().keywords().all("when")),
+                place,
+                span);
+        notRunYet
+                .computeIfAbsent(use.identity(), _ -> new ArrayList<>())
+                .add(Marker.notReached(key, "the role has not run yet", span).toInclude("first use"));
     }
 
     private String store(

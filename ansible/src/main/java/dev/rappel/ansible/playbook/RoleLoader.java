@@ -45,7 +45,7 @@ record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
                 Nodes.only(entry, isKeyword),
                 Nodes.only(
                         entry, isKeyword.negate().and(one -> !one.key().text().equals("role"))),
-                RoleUse.EntryFiles.DEFAULT,
+                Optional.empty(),
                 place,
                 dependents);
     }
@@ -58,19 +58,21 @@ record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
                 role,
                 Nodes.only(task, one -> one.key().text().equals("vars")),
                 Nodes.emptyMapping(span),
-                entryFiles,
+                Optional.of(entryFiles),
                 place,
                 List.of());
     }
 
+    /** @param fromTask the files that a task asks for; empty for an entry of {@code roles} or {@code dependencies} */
     private RoleUse load(
             Role role,
             YamlNode.Mapping entry,
             YamlNode.Mapping params,
-            RoleUse.EntryFiles entryFiles,
+            Optional<RoleUse.EntryFiles> fromTask,
             Place place,
             List<Path> dependents)
             throws Refusal {
+        RoleUse.EntryFiles entryFiles = fromTask.orElse(RoleUse.EntryFiles.DEFAULT);
         YamlNode.Mapping meta = metadata(role, "main").orElse(Nodes.emptyMapping(entry.span()));
         List<Path> chain =
                 Stream.concat(dependents.stream(), Stream.of(role.path())).toList();
@@ -84,7 +86,8 @@ record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
                 role,
                 entry,
                 entryFiles,
-                List.of(role.path(), entryFiles, identifying, UntypedDecoder.fromNode(params)),
+                List.of(role.path(), fromTask, identifying, UntypedDecoder.fromNode(params)),
+                fromTask.isPresent(),
                 Nodes.get(meta, "allow_duplicates")
                         .filter(flag -> Nodes.is(flag, true))
                         .isPresent(),

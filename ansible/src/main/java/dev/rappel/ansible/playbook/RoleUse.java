@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  *
  * @param entry the keywords that the role's tasks inherit
  * @param identity equal for two uses that Ansible runs only once
+ * @param isFromTask whether {@code import_role} or {@code include_role} names it
  * @param vars the variables from the role's {@code vars} directory
  * @param entryVars the {@code vars} of the entry
  * @param params the other variables of the entry
@@ -21,6 +22,7 @@ record RoleUse(
         YamlNode.Mapping entry,
         EntryFiles entryFiles,
         List<Object> identity,
+        boolean isFromTask,
         boolean allowsDuplicates,
         List<String> collections,
         List<Layer> defaults,

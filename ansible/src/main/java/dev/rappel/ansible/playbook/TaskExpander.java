@@ -1,5 +1,6 @@
 package dev.rappel.ansible.playbook;
 
+import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.task.Action;
 import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Loop;
@@ -20,6 +21,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlErrorCode;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -211,15 +213,39 @@ final class TaskExpander {
         store(
                 new TaskCompiler.Assignment(selection.key(), entries, TaskCompiler.title(task.node(), task.action())),
                 selection.taskConditions(),
-                compiler.isTrue("run_once", task.place().context())
-                        && task.action().name().equals("include_vars"),
+                isTrue("run_once", task.place()) && loadsVariables(task),
                 task.place());
     }
 
     /** @param target evaluates to a string that identifies what the task includes */
-    Selection select(Invocation task, Evaluable target) {
+    Selection select(Invocation task, Evaluable target) throws Refusal {
         SourceSpan span = task.action().span();
-        return new Selection(playbook.newKey(span), span, task.loop(), task.conditions(), target);
+        List<JinjaExpression> conditions = new ArrayList<>(task.conditions());
+        if (isTrue("run_once", task.place()) && !loadsVariables(task)) {
+            conditions.addFirst(chooseFirstHost(task.place(), span));
+        }
+        return new Selection(playbook.newKey(span), span, task.loop(), conditions, target);
+    }
+
+    /** Whether {@code run_once} shares what the task includes with all hosts. Tasks are included on one host only. */
+    private static boolean loadsVariables(Invocation task) {
+        return task.action().name().equals("include_vars");
+    }
+
+    /** Adds a task that picks the host for {@code run_once}, and returns the condition that a host is that one. */
+    private JinjaExpression chooseFirstHost(Place place, SourceSpan span) {
+        String key = playbook.newKey(span);
+        Evaluable host = scope -> scope.lookup("inventory_hostname");
+        store(new TaskCompiler.Assignment(key, host, title("run_once", span)), List.of(), true, place);
+        Evaluable first = scope -> scope.learned(key).orElseGet(() -> new Binding.Unknown(key));
+        return JinjaExpression.of(
+                first.then((name, scope) ->
+                        new Binding.Known(new Value.Bool(host.evaluate(scope).equals(new Binding.Known(name))))),
+                Nodes.string("run_once", span));
+    }
+
+    boolean isTrue(String keyword, Place place) throws Refusal {
+        return compiler.isTrue(keyword, place.context());
     }
 
     private void add(Place place, Function<TaskContext, Task> builder) {

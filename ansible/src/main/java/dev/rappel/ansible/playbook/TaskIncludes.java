@@ -24,10 +24,14 @@ record TaskIncludes(TaskExpander expander) {
     }
 
     void includeTasks(Invocation task) throws Refusal {
+        task.checkIncludeKeywords();
         task.action().allowOnly(Set.of("file", "apply"));
         YamlNode name = task.required("file");
         String written = Nodes.text(name, "the name of a file");
-        if (task.loop().isEmpty() && task.conditions().isEmpty() && !Templates.containsTemplate(name)) {
+        if (task.loop().isEmpty()
+                && task.conditions().isEmpty()
+                && !Templates.containsTemplate(name)
+                && !expander.isTrue("run_once", task.place())) {
             expander.expand(find(written, task, false), task.included(), name.span());
             return;
         }

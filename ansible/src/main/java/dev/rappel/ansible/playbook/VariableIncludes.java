@@ -15,6 +15,7 @@ import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,9 @@ record VariableIncludes(TaskExpander expander) {
                 || Nodes.get(task.node(), "failed_when").isPresent()) {
             throw Refusal.unsupported("ignoring the errors of `include_vars`", action.span())
                     .help("use `with_first_found` with `skip: true`");
+        }
+        if (expander.isTrue("delegate_facts", task.place())) {
+            throw Refusal.unsupported("`delegate_facts` on `include_vars`", action.span());
         }
         Optional<YamlNode> directory = action.argument("dir");
         YamlNode name = directory.isPresent() ? directory.get() : task.required("file");
@@ -91,7 +95,7 @@ record VariableIncludes(TaskExpander expander) {
                 Path found = find(names, searchPath)
                         .orElseThrow(
                                 () -> new Refusal(YamlFiles.missing(String.join("` or `", names), Nodes.start(name))));
-                List<Path> files = isDirectory ? YamlFiles.under(found, MAX_DEPTH) : List.of(found);
+                List<Path> files = isDirectory ? filesIn(found) : List.of(found);
                 for (Path file : files) {
                     Layer _ = expander.playbook().files().variables(file);
                 }
@@ -101,6 +105,13 @@ record VariableIncludes(TaskExpander expander) {
                 return new Binding.Failed(unreadable.diagnostic());
             }
         });
+    }
+
+    /** Returns the files of a directory, followed by those of its subdirectories. */
+    private static List<Path> filesIn(Path directory) {
+        return YamlFiles.under(directory, MAX_DEPTH).stream()
+                .sorted(Comparator.comparing(YamlFiles::directoryOf))
+                .toList();
     }
 
     private Layer layer(

@@ -13,7 +13,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** Gives registered results the fields that they have in Ansible, and stores facts. */
-record AnsibleResultFormat(String module, Optional<Loop> loop) implements ResultFormat {
+record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailedWhen) implements ResultFormat {
     private static final Value TRUE = new Value.Bool(true);
     private static final Value FALSE = new Value.Bool(false);
 
@@ -25,6 +25,9 @@ record AnsibleResultFormat(String module, Optional<Loop> loop) implements Result
         } else {
             fields.remove("skipped");
             fields.putIfAbsent("failed", FALSE);
+            if (hasFailedWhen) {
+                fields.put("failed_when_result", fields.get("failed"));
+            }
         }
         return new Value.MapValue(fields);
     }
@@ -71,6 +74,11 @@ record AnsibleResultFormat(String module, Optional<Loop> loop) implements Result
     @Override
     public boolean registersInSkippedInclude() {
         return false;
+    }
+
+    @Override
+    public boolean registersEachIteration() {
+        return true;
     }
 
     @Override

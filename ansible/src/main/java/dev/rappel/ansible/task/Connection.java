@@ -2,9 +2,11 @@ package dev.rappel.ansible.task;
 
 import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.VariableOrigin;
@@ -14,12 +16,15 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Compiles where a task runs and as which user. */
 public final class Connection {
     private static final Value LOCALHOST = new Value.Text("localhost");
+    private static final Value LOCAL = new Value.Text("local");
+    private static final String ADDRESS = "ansible_host";
     private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh");
     private static final Set<String> PER_TASK = Set.of("ansible_become", "ansible_become_user");
 
@@ -39,11 +44,13 @@ public final class Connection {
     /** Returns the host that the task is delegated to; it evaluates to null or {@code omit} where there is none. */
     static Optional<JinjaExpression> delegate(Action action, Keywords keywords) throws Refusal {
         boolean local = action.isLocal();
+        boolean isDefault = !local;
         Optional<YamlNode> connection = keywords.get("connection");
         for (YamlNode variables : keywords.all("vars")) {
             for (YamlNode.Entry variable : Nodes.mapping(variables, "`vars`").entries()) {
                 if (variable.key().text().equals("ansible_connection")) {
                     connection = Optional.of(variable.value());
+                    isDefault = false;
                 } else {
                     rejectChange(variable);
                 }
@@ -57,15 +64,65 @@ public final class Connection {
             }
             local |= name.equals("local");
         }
-        if (local) {
-            return Optional.of(JinjaExpression.of(Evaluable.of(LOCALHOST), Nodes.string("localhost", action.span())));
-        }
-        return keywords.get("delegate_to")
+        Optional<JinjaExpression> named = keywords.get("delegate_to")
                 .map(node -> JinjaExpression.of(
                         Coercion.to(ValueType.Simple.TEXT, Templates.of(node))
                                 .then((host, _) -> new Binding.Known(
                                         host.equals(new Value.Text("")) ? new Value.Nothing() : revealed(host))),
                         node));
+        return local
+                ? Optional.of(JinjaExpression.of(locally(named, isDefault), Nodes.string("localhost", action.span())))
+                : named;
+    }
+
+    /** @param isDefault whether the {@code ansible_connection} of the host or its delegate takes precedence */
+    private static Evaluable locally(Optional<JinjaExpression> delegate, boolean isDefault) {
+        return scope -> {
+            Binding named = delegate.map(to -> to.evaluable().evaluate(scope)).orElseGet(Binding.Omitted::new);
+            if (isDefault && connectionOf(target(named, scope)).isPresent()) {
+                return named;
+            }
+            return scope.on("localhost")
+                            .filter(host -> !connectionOf(host).equals(Optional.of(LOCAL)))
+                            .isEmpty()
+                    ? new Binding.Known(LOCALHOST)
+                    : new Binding.Failed(Diagnostic.error(
+                                    AnsibleErrorCode.UNSUPPORTED,
+                                    "a local task is not supported while the inventory reaches localhost over SSH")
+                            .help("set `ansible_connection: local` for localhost"));
+        };
+    }
+
+    private static Optional<Value> connectionOf(HostScope host) {
+        return host.inventoryVariables().value("ansible_connection");
+    }
+
+    private static HostScope target(Binding delegate, HostScope scope) {
+        return delegate instanceof Binding.Known(Value.Text(String name))
+                ? scope.on(name).orElse(scope)
+                : scope;
+    }
+
+    /** Returns the {@code ansible_host} of a delegated task: the delegate's, unless the host has one of its own. */
+    static Layer delegatedAddress(JinjaExpression delegate) {
+        return Layer.ofEvaluables(Map.of(ADDRESS, scope -> {
+                    Value own = scope.host()
+                            .<Value>map(host -> new Value.Text(host.name()))
+                            .orElse(LOCALHOST);
+                    Binding to = delegate.evaluable().evaluate(scope.with(Map.of(ADDRESS, own)));
+                    if (!(to instanceof Binding.Known(Value.Text(String name)))) {
+                        return to instanceof Binding.Unknown ? to : new Binding.Known(own);
+                    }
+                    return scope.on(name)
+                            .filter(Connection::hasAddress)
+                            .map(host -> host.lookup(ADDRESS))
+                            .orElse(to);
+                }))
+                .onlyIf(scope -> new Binding.Known(new Value.Bool(!hasAddress(scope))));
+    }
+
+    private static boolean hasAddress(HostScope host) {
+        return host.inventoryVariables().find(ADDRESS).isPresent();
     }
 
     /**
@@ -86,9 +143,7 @@ public final class Connection {
         Optional<Evaluable> become = keywords.get("become").map(Templates::of);
         Optional<Evaluable> user = keywords.get("become_user").map(Templates::of);
         Evaluable evaluable = scope -> {
-            HostScope target = delegate.map(to -> to.evaluable().evaluate(scope))
-                    .flatMap(to ->
-                            to instanceof Binding.Known(Value.Text(String name)) ? scope.on(name) : Optional.empty())
+            HostScope target = delegate.map(to -> target(to.evaluable().evaluate(scope), scope))
                     .orElse(scope);
             Evaluable wanted = setting("ansible_become", become, new Value.Bool(byDefault), target);
             return wanted.then((value, _) -> Coercion.truth(revealed(value))

@@ -27,8 +27,13 @@ public record Keywords(List<YamlNode.Mapping> sources) {
 
     public static final Set<String> OF_BLOCKS = union(OF_ROLES, words("always block notify rescue"));
 
-    static final Set<String> OF_TASKS = union(OF_ROLES, words("""
+    public static final Set<String> OF_TASKS = union(OF_ROLES, words("""
         args async changed_when delay failed_when listen loop loop_control notify poll register retries until"""));
+
+    /** The keywords of {@code include_tasks} and {@code include_role}. */
+    public static final Set<String> OF_INCLUDES = words("""
+        args collections debugger ignore_errors listen loop loop_control name no_log register run_once tags timeout vars
+        when""");
 
     public Keywords {
         sources = List.copyOf(sources);

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param isSingle whether the list has at most one item
  * @param variable the name of the loop variable
  * @param extended whether {@code ansible_loop} is defined
+ * @param listsAllItems whether {@code ansible_loop} has {@code allitems}
  */
 public record Loop(
         Evaluable items,
@@ -41,17 +42,16 @@ public record Loop(
         boolean isSingle,
         String variable,
         Optional<String> indexVariable,
-        boolean extended) {
+        boolean extended,
+        boolean listsAllItems) {
 
     private static final Set<String> CONTROLS =
             Set.of("loop_var", "index_var", "label", "extended", "extended_allitems");
 
     /** @param action the task's module, which decides where {@code with_first_found} searches */
     public static Optional<Loop> of(YamlNode.Mapping task, String action) throws Refusal {
-        List<YamlNode.Entry> loops = task.entries().stream()
-                .filter(entry ->
-                        entry.key().text().equals("loop") || entry.key().text().startsWith("with_"))
-                .toList();
+        List<YamlNode.Entry> loops =
+                task.entries().stream().filter(Loop::isLoop).toList();
         if (loops.isEmpty()) {
             return Optional.empty();
         }
@@ -82,9 +82,17 @@ public record Loop(
                 loop.key().text().equals("with_first_found"),
                 name(controls.get("loop_var")).orElse("item"),
                 name(controls.get("index_var")),
-                Optional.ofNullable(controls.get("extended"))
-                        .filter(flag -> Nodes.is(flag, true))
-                        .isPresent()));
+                is(controls.get("extended"), true),
+                !is(controls.get("extended_allitems"), false)));
+    }
+
+    public static boolean isLoop(YamlNode.Entry keyword) {
+        String name = keyword.key().text();
+        return name.equals("loop") ? !Nodes.isNull(keyword.value()) : name.startsWith("with_");
+    }
+
+    private static boolean is(@Nullable YamlNode flag, boolean truth) {
+        return flag != null && Nodes.is(flag, truth);
     }
 
     private static Optional<String> name(@Nullable YamlNode node) {
@@ -146,9 +154,11 @@ public record Loop(
         return variables;
     }
 
-    private static Value position(List<Value> list, int index) {
+    private Value position(List<Value> list, int index) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put("allitems", new Value.ListValue(list));
+        if (listsAllItems) {
+            fields.put("allitems", new Value.ListValue(list));
+        }
         fields.put("index", new Value.Int(index + 1L));
         fields.put("index0", new Value.Int(index));
         fields.put("first", new Value.Bool(index == 0));

@@ -95,19 +95,26 @@ final class ModuleArguments {
         return new Compiled(arguments, parts);
     }
 
-    private void collect() throws Refusal {
+    /** Returns the module's innermost {@code module_defaults}, which replace those further out. */
+    private List<YamlNode.Entry> defaults() throws Refusal {
+        List<YamlNode.Entry> found = List.of();
         for (YamlNode defaults : keywords.all("module_defaults")) {
             for (YamlNode.Entry entry :
                     Nodes.mapping(defaults, "`module_defaults`").entries()) {
                 String name = entry.key().text();
                 if (module.names().stream()
                         .anyMatch(own -> own.equals(name) || own.endsWith("." + Action.shortName(name)))) {
-                    for (YamlNode.Entry argument : Nodes.mapping(entry.value(), "the defaults of a module")
-                            .entries()) {
-                        collect(argument);
-                    }
+                    found = Nodes.mapping(entry.value(), "the defaults of a module")
+                            .entries();
                 }
             }
+        }
+        return found;
+    }
+
+    private void collect() throws Refusal {
+        for (YamlNode.Entry argument : defaults()) {
+            collect(argument);
         }
         for (YamlNode.Entry argument : action.arguments().values()) {
             collect(argument);

@@ -92,9 +92,14 @@ public final class TaskCompiler {
                 isTrue("run_once", context) || action.name().equals("pause"),
                 delegate.map(host -> host.toValue(ValueType.Simple.TEXT)),
                 new BecomeSettings(Optional.of(true), Optional.of(user.toValue(ValueType.Simple.TEXT))),
-                new AnsibleTaskScope(context.variables(), parts, action.span()),
+                new AnsibleTaskScope(
+                        delegate.map(Connection::delegatedAddress)
+                                .map(context.variables()::withMagic)
+                                .orElse(context.variables()),
+                        parts,
+                        action.span()),
                 new ResultRules(
-                        new AnsibleResultFormat(module.spec().name(), loop),
+                        new AnsibleResultFormat(module.spec().name(), loop, !failedWhen.isEmpty()),
                         List.copyOf(changedWhen),
                         List.copyOf(failedWhen),
                         flag(keywords, "ignore_errors"),
@@ -226,7 +231,7 @@ public final class TaskCompiler {
 
     private static Optional<RetrySettings> retry(YamlNode.Mapping node, List<JinjaExpression> until) {
         Optional<YamlNode> retries = Nodes.get(node, "retries");
-        if (until.isEmpty() && retries.isEmpty()) {
+        if (retries.map(count -> Nodes.is(count, false)).orElse(until.isEmpty())) {
             return Optional.empty();
         }
         return Optional.of(new RetrySettings(

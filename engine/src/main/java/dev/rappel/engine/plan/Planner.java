@@ -287,8 +287,14 @@ public final class Planner {
         HostIterations all = new HostIterations(new ArrayList<>(), new HashMap<>());
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
-            CallResolution resolved = iteration.prepare(values.bindings(name));
-            TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(values.bindings(name)));
+            NameBindings learned = all.iterations().isEmpty()
+                    ? values.bindings(name)
+                    : TaskEvaluation.withPreviousResult(
+                            task,
+                            values.bindings(name),
+                            all.iterations().getLast().result());
+            CallResolution resolved = iteration.prepare(learned);
+            TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(learned));
             PlannedCallResult call = switch (resolved) {
                 case CallResolution.Ready<?, ?> ready ->
                     ready(ready, evaluation, partitions, prefetched, afterChanges, all.acts());

@@ -124,9 +124,14 @@ public record ResultJudge(TaskEvaluation iteration) {
 
     /** Returns a module's result as the task's conditions see it after the given one-based attempt. */
     public Value.MapValue ofAttempt(Value.MapValue result, int number) {
+        return withAttempts(concealed(result), number);
+    }
+
+    /** Sets the field {@code attempts}, if the task's results have one. */
+    public Value.MapValue withAttempts(Value.MapValue result, int attempts) {
         return iteration.task().retry().isPresent() && rules().format().countsAttempts()
-                ? RegisteredResultBuilder.with(concealed(result), "attempts", new Value.Int(number))
-                : concealed(result);
+                ? RegisteredResultBuilder.with(result, "attempts", new Value.Int(attempts))
+                : result;
     }
 
     /** Marks every string of a result as secret if the task has {@code no_log}. */
@@ -142,7 +147,7 @@ public record ResultJudge(TaskEvaluation iteration) {
                 ? text(result, "msg")
                 : "`failed_when` is true: "
                         + rules().failedWhen().stream().map(Expression::text).collect(Collectors.joining(" and "));
-        List<String> output = Stream.of("stdout", "stderr")
+        List<String> output = Stream.of("assertion", "stdout", "stderr")
                 .flatMap(field -> text(result, field).lines())
                 .filter(line -> !line.isBlank())
                 .toList();

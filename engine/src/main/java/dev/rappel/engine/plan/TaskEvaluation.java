@@ -53,6 +53,20 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
                 .with(BuiltInNames.ITEM, items.items().get(index));
     }
 
+    /**
+     * Adds the result of a loop's previous iteration, if the task's format registers it.
+     *
+     * @param result empty if it is not known
+     */
+    public static NameBindings withPreviousResult(Task task, NameBindings learned, Optional<Value.MapValue> result) {
+        ResultFormat format = task.results().format();
+        return task.register()
+                .filter(_ -> format.registersEachIteration())
+                .map(name -> result.map(known -> learned.with(name, format.ofIteration(known)))
+                        .orElseGet(() -> learned.withUnknown(Set.of(name))))
+                .orElse(learned);
+    }
+
     TaskEvaluation withUnknownItem() {
         return task.loop().isEmpty()
                 ? this

@@ -104,7 +104,9 @@ record AttemptJudge(
                                     : "");
             return new Outcome(new AttemptResult.Failed(failure, false), Optional.empty(), Optional.of(failed(result)));
         }
-        Optional<ResultJudge.UnmetCondition> unmet = judge.unmetUntil(judged.result(), facts);
+        Optional<ResultJudge.UnmetCondition> unmet =
+                // With `retries: 0`, Ansible does not evaluate `until`.
+                task().results().format().countsAttempts() && maxAttempts == 1 ? Optional.empty() : judge.unmetUntil(judged.result(), facts);
         if (unmet.isEmpty() && !judged.hasFailed()) {
             return new Outcome(succeeded(done, judged.result(), facts));
         }
@@ -112,10 +114,13 @@ record AttemptJudge(
         Failure failure = shown(unmet.map(condition -> unmet(condition, number))
                 .or(() -> moduleError)
                 .orElseGet(() -> judge.failure(title, judged.result())));
-        boolean retry = number < maxAttempts
-                && (unmet.isPresent() || task().retry().orElseThrow().until().isEmpty());
+        boolean wantsRetry = unmet.isPresent()
+                || task().retry().filter(settings -> settings.until().isEmpty()).isPresent();
+        boolean retry = wantsRetry && number < maxAttempts;
+        // Once the retries are used up, Ansible reports their number instead.
+        Value.MapValue last = judge.withAttempts(failed(judged.result()), wantsRetry ? number - 1 : number);
         return !retry && judge.ignoresErrors()
-                ? new Outcome(succeeded(done, failed(judged.result()), facts), Optional.of(failure), Optional.empty())
+                ? new Outcome(succeeded(done, last, facts), Optional.of(failure), Optional.empty())
                 : new Outcome(
                         new AttemptResult.Failed(failure, retry),
                         Optional.empty(),

@@ -128,6 +128,12 @@ final class HostTaskRun {
         };
     }
 
+    private NameBindings seenByIteration() {
+        return results.isEmpty()
+                ? seen()
+                : TaskEvaluation.withPreviousResult(task, seen(), Optional.of(results.getLast()));
+    }
+
     private HostPrecheck precheck() {
         return new HostPrecheck(context, play, plan, partitions, host);
     }
@@ -137,7 +143,7 @@ final class HostTaskRun {
     }
 
     private HostResult runIteration(int index, CallResolver.Iteration iteration) throws InterruptedException {
-        CallResolution resolution = iteration.prepare(seen());
+        CallResolution resolution = iteration.prepare(seenByIteration());
         String title = resolution instanceof CallResolution.Ready<?, ?> ready
                 ? ready.title()
                 : CallResolver.title(task, evaluation().names());
@@ -208,7 +214,7 @@ final class HostTaskRun {
             AttemptJudge judge;
             try {
                 judge = AttemptJudge.of(
-                        new TaskEvaluation(play, task, host, iteration.bind(seen())),
+                        new TaskEvaluation(play, task, host, iteration.bind(seenByIteration())),
                         ready,
                         context.settings().secrets());
             } catch (Failure invalid) {
@@ -249,7 +255,7 @@ final class HostTaskRun {
                 context.time().pause(judge.delay());
                 return true;
             });
-            if (iteration.prepare(seen()) instanceof CallResolution.Ready<?, ?> retry) {
+            if (iteration.prepare(seenByIteration()) instanceof CallResolution.Ready<?, ?> retry) {
                 ready = retry.withoutFinished();
             }
         }

@@ -24,6 +24,11 @@ public interface ResultFormat {
         return true;
     }
 
+    /** Whether an iteration of a loop finds the result of the previous one in the {@code register} variable. */
+    default boolean registersEachIteration() {
+        return false;
+    }
+
     /** Whether the result of a retried task has the field {@code attempts}. */
     default boolean countsAttempts() {
         return false;
