@@ -1,0 +1,190 @@
+package dev.rappel.cli.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What Rappel does not support is refused with its position, before anything changes. */
+final class RefusalsTest {
+    private static final int REFUSED = 4;
+    private static final int INVALID = 65;
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+        {frobnicate: {}}                                              # the module `frobnicate` is not supported
+        {frobnicate: {}, when: later.stdout == 'x'}                   # the module `frobnicate` is not supported
+        {frobnicate: {}, loop: "{{ later.stdout_lines }}"}            # the module `frobnicate` is not supported
+        {debug: {msg: "{{ later.stdout | frobnicate }}"}}             # frobnicate
+        {debug: {colour: red}, when: later.stdout == 'x'}             # the argument `colour`
+        {block: [{debug: {}}], rescue: [{debug: {}}]}                 # `rescue` is not supported
+        {block: [{debug: {}}], always: [{debug: {}}]}                 # `always` is not supported
+        {command: "true", async: 5}                                   # `async` is not supported
+        {command: "true", check_mode: true}                           # `check_mode`
+        {command: "true", become_method: su}                          # `become_method`
+        {command: "true", connection: docker}                         # the connection `docker`
+        {command: "true", loop: [1], loop_control: {pause: 1}}        # `loop_control.pause`
+        {command: "true", loop: [1], loop_control: {break_when: x}}   # `loop_control.break_when`
+        {command: "true", with_random_choice: [1]}                    # `with_random_choice`
+        {command: "true", run_once: "{{ later.rc == 0 }}"}            # known only after
+        {command: "true", args: "{{ {} }}"}                           # a template for all of `args`
+        {command: "true", whne: x}                                    # `whne` is not a task keyword
+        {command: "true", notify: nobody}                             # no handler is named `nobody`
+        {set_fact: {ansible_host: other}}                             # setting `ansible_host`
+        {set_fact: {"{{ 'a' }}": 1}}                                  # not a literal identifier
+        {meta: reset_connection}                                      # `meta: reset_connection`
+        {include: other.yml}                                          # `include`
+        {include_tasks: missing.yml}                                  # does not exist
+        {include_tasks: site.yml, become: true}                       # `become` is not a keyword of `include_tasks`
+        {include_role: {name: r}, delegate_to: h2}                    # `delegate_to` is not a keyword of `include_role`
+        {include_role: {name: missing}}                               # role `missing` was not found
+        {import_tasks: other.yml, loop: [1]}                          # cannot have a loop
+        {include_vars: {dir: ., depth: 1}}                            # the argument `depth`
+        {include_vars: a.yml, delegate_to: h2, delegate_facts: true}  # `delegate_facts`
+        {debug: {msg: "{{ a }}"}, vars: {a: "{{ b }}", b: "{{ a }}"}} # in terms of itself
+        {debug: {msg: "{{ a }}"}, vars: {a: ["{{ a }}"]}}             # itself
+        """)
+    void a_task_is_refused(String task, String message) throws Exception {
+        assertRefused(play(task), message, "site.yml:5");
+    }
+
+    @Test
+    void an_unknown_module_is_harmless_where_no_host_reaches_it() throws Exception {
+        write("other.yml", "- frobnicate: {}\n");
+        Path site = play("""
+            {frobnicate: {}, when: number == 9}
+                - {frobnicate: {}, tags: never}
+                - {frobnicate: {}, loop: []}
+                - {include_tasks: other.yml, when: number == 9}
+              handlers:
+                - {name: unused, frobnicate: {}}""");
+
+        LocalRuns.playbook(directory, "run", site, "-y").expect(0);
+
+        assertThat(directory.resolve("changed")).exists();
+    }
+
+    @Test
+    void check_warns_of_an_unknown_module_that_may_be_reached() throws Exception {
+        Path site = play("{frobnicate: {}, when: later.stdout == 'x'}");
+
+        assertThat(LocalRuns.playbook(directory, "check", site).expect(0).text())
+                .contains("warning", "`frobnicate`", "site.yml:5");
+    }
+
+    @Test
+    void an_unknown_module_in_a_handler_that_may_be_notified_is_refused() throws Exception {
+        Path site = play("""
+            {command: "true", register: r, changed_when: r.stdout == 'x', notify: it}
+              handlers:
+                - {name: it, frobnicate: {}}""");
+
+        assertRefused(site, "`frobnicate`", "site.yml:7");
+    }
+
+    @Test
+    void an_unknown_module_in_a_file_that_may_be_included_is_refused() throws Exception {
+        write("for_x.yml", "- frobnicate: {}\n");
+
+        assertRefused(play("include_tasks: for_{{ later.stdout }}.yml"), "`frobnicate`", "for_x.yml:1");
+    }
+
+    @Test
+    void files_that_include_each_other_are_refused() throws Exception {
+        write("a.yml", "- include_tasks: b.yml\n");
+        write("b.yml", "- import_tasks: a.yml\n");
+
+        assertRefused(play("include_tasks: a.yml"), "includes itself", "b.yml:1");
+    }
+
+    @Test
+    void roles_that_depend_on_each_other_are_refused() throws Exception {
+        write("roles/a/meta/main.yml", "dependencies: [b]\n");
+        write("roles/b/meta/main.yml", "dependencies: [a]\n");
+
+        assertRefused(play("import_role: {name: a}"), "depends on itself", "main.yml:1");
+    }
+
+    @Test
+    void a_role_that_includes_itself_is_refused() throws Exception {
+        write("roles/a/tasks/main.yml", "- {include_role: {name: a}, when: number == 1}\n");
+
+        assertRefused(play("include_role: {name: a}"), "includes itself", "main.yml:1");
+    }
+
+    @Test
+    void a_playbook_that_imports_itself_is_refused() throws Exception {
+        assertRefused(write("site.yml", "- import_playbook: site.yml\n"), "imports itself", "site.yml:1");
+    }
+
+    @Test
+    void an_include_has_a_limited_number_of_items_that_are_not_known_in_advance() throws Exception {
+        write("other.yml", "- debug: {}\n");
+        Path site = play("""
+            set_fact: {count: 17}
+                - {include_tasks: other.yml, loop: "{{ range(count) | list }}"}""");
+
+        assertRefused(site, "more than 16 items", "site.yml:6");
+    }
+
+    @Test
+    void the_number_of_tasks_is_limited() throws Exception {
+        write("a.yml", "- import_tasks: b.yml\n".repeat(250));
+        write("b.yml", "- debug:\n".repeat(250));
+
+        assertRefused(play("import_tasks: a.yml"), "too many tasks", "b.yml:");
+    }
+
+    @Test
+    void a_localhost_that_is_listed_without_a_connection_is_local_only_in_a_local_play() throws Exception {
+        try (ServerSocket sshd = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String hosts = "-i"
+                    + write("hosts.ini", "h1 ansible_connection=local\nlocalhost ansible_port=" + sshd.getLocalPort());
+            Path task = play("local_action: command true");
+            Path play = write(
+                    "local.yml",
+                    "- {hosts: localhost, connection: local, gather_facts: false, tasks: [{stat: {path: /}}]}\n");
+
+            assertThat(LocalRuns.rappel(directory, "plan", task.toString(), "--ansible", hosts)
+                            .expect(REFUSED)
+                            .text())
+                    .contains("`ansible_connection: local`", "site.yml:5");
+            LocalRuns.rappel(directory, "plan", play.toString(), "--ansible", hosts)
+                    .expect(0);
+        }
+    }
+
+    private void assertRefused(Path site, String message, String position) throws InterruptedException {
+        LocalRuns.Outcome run = LocalRuns.playbook(directory, "run", site, "-y");
+
+        assertThat(run.code()).as(run::text).isIn(REFUSED, INVALID);
+        assertThat(run.text().replaceAll("\\s+", " ")).contains(message, position);
+        assertThat(directory.resolve("changed")).doesNotExist();
+    }
+
+    /** Writes a play whose first task changes a file and registers {@code later}. The next task is on line 5. */
+    private Path play(String task) throws IOException {
+        return write("site.yml", """
+            - hosts: h1
+              gather_facts: false
+              tasks:
+                - {command: "touch {{ playbook_dir }}/changed", register: later}
+                -\s""" + task + "\n");
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        return Files.writeString(file, text);
+    }
+}

@@ -1,0 +1,3 @@
+p07: host_vars
+p08: host_vars
+raw_host: [!unsafe "{{ host }}"]

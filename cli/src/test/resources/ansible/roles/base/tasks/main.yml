@@ -1,0 +1,1 @@
+- debug: {msg: "base: {{ shared }} {{ left_var | default('-') }} {{ tint | default('-') }} {{ ansible_parent_role_names | default('-') }}"}

@@ -1,0 +1,2 @@
+- {name: paint, debug: {msg: "paint {{ tint }}"}, listen: everyone}
+- {name: reload, debug: {msg: early reload}}

@@ -1,0 +1,1 @@
+- {debug: {msg: "early {{ tint }}"}, changed_when: true, notify: paint}

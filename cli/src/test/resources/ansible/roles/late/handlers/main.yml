@@ -1,0 +1,2 @@
+- {name: late listener, debug: {msg: late listener}, listen: everyone}
+- {name: reload, debug: {msg: late reload}}

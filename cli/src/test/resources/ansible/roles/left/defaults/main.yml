@@ -1,0 +1,2 @@
+left_default: left
+shared: left

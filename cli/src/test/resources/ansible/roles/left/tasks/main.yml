@@ -1,0 +1,1 @@
+- debug: {msg: "left: {{ shared }} {{ left_var }} {{ base_var }} {{ tint | default('-') }}"}

@@ -1,0 +1,2 @@
+- debug: {msg: "optional"}
+  when: wanted

@@ -1,0 +1,1 @@
+- debug: {msg: "other: {{ shared }}, {{ left_var }}"}

@@ -1,0 +1,2 @@
+p00: defaults
+p01: defaults

@@ -1,0 +1,2 @@
+p11: role vars
+p12: role vars

@@ -1,0 +1,2 @@
+p14: include_vars
+p15: include_vars

@@ -1,0 +1,1 @@
+- debug: {msg: "right: {{ shared }} {{ left_default | default('-') }}"}

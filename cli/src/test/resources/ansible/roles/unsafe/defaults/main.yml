@@ -1,0 +1,1 @@
+raw_default: !unsafe "{{ default }}"

@@ -1,0 +1,1 @@
+- debug: {msg: "{{ raw_default }} {{ raw_var }} {{ raw_param }}"}

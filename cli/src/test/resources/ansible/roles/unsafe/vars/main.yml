@@ -1,0 +1,1 @@
+raw_var: !unsafe "{{ var }}"

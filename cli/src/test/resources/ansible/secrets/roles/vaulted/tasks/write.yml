@@ -1,0 +1,3 @@
+- name: Write {{ item }}
+  shell: echo {{ item }} >> {{ out }}/log
+  no_log: "{{ hide }}"

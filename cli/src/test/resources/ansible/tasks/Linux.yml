@@ -1,0 +1,1 @@
+- debug: {msg: "named by a fact"}

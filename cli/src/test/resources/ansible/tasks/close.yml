@@ -1,0 +1,3 @@
+- debug: {msg: "closing"}
+- set_fact: {open: false}
+- debug: {msg: "closed"}

@@ -1,0 +1,4 @@
+- include_tasks: choice_1.yml
+- import_tasks: choice_1.yml
+- include_tasks: tasks/choice_2.yml
+- debug: {msg: "{{ lookup('file', 'where.txt') }}"}

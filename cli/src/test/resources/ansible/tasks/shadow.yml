@@ -1,0 +1,2 @@
+- debug: {msg: "x={{ x }}"}
+  vars: {x: task}

@@ -1,0 +1,3 @@
+- debug: {msg: "{{ by }}: untagged"}
+- debug: {msg: "{{ by }}: b"}
+  tags: b

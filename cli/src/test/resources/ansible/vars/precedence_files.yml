@@ -1,0 +1,2 @@
+p10: vars_files
+p11: vars_files

@@ -1,0 +1,3 @@
+first: 0
+last: 0
+late: "templated {{ suffix }}"

@@ -1,0 +1,1 @@
+raw_file: !unsafe "{{ file }}"

@@ -1,0 +1,5 @@
+﻿---
+windows: |
+  a
+  b
+tabbed: "a"	# comment
