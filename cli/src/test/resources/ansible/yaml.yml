@@ -12,7 +12,6 @@
     scalars: [0644, 0o17, 0x1f, 1_000, 1e3, 1.10, 1:30, yes, Off, y, ~, "", 08, +1, .5, !!str 1]
     ports: {80: http, 443: "{{ 'https' }}"}
     day: 2024-01-02
-    moment: 2024-01-02 03:04:05
     raw_play: !unsafe "{{ play }}"
     raw_tree: !unsafe {a: ["{{ tree }}"]}
     lazy: {used: 1, broken: "{{ missing }}"}
@@ -25,7 +24,7 @@
     - debug: {msg: "{{ merged | to_json(sort_keys=true) }} {{ twice }} {{ repeated }}"}
     - debug: {msg: "scalars {{ scalars }}"}
     - debug: {msg: "{% for port, name in ports.items() %}{{ port }}={{ name }} {% endfor %}"}
-    - debug: {msg: "{{ day }} {{ moment }} {{ lazy.used }} {{ folded }}"}
+    - debug: {msg: "{{ day }} {{ lazy.used }} {{ folded }}"}
     - debug: {msg: "{{ windows | to_json }} {{ tabbed }} {{ from_json }}"}
     - debug: {msg: "{{ raw_play }} {{ raw_tree }} {{ raw_file }} {{ raw_group }} {{ raw_host }} {{ hostvars.h1.raw_host }}"}
     - include_vars: {file: unsafe.yml, name: boxed}

@@ -87,8 +87,7 @@ final class RoleExpander {
         task.action().allowOnly(ARGUMENTS);
         YamlNode name = name(task);
         Place place = task.place();
-        String target =
-                ((Value.Scalar) expander.statics().evaluate(target(task), task.node(), place.variables())).written();
+        String target = expander.statics().importedName(target(task), task.node(), place.variables());
         RoleUse use = load(target, task, name);
         imported.add(use);
         if (flag(task, "public", true)) {

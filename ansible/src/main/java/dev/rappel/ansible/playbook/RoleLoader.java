@@ -4,6 +4,7 @@ import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
@@ -33,7 +34,11 @@ record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
                 : Nodes.get(entry, "role")
                         .or(() -> Nodes.get(entry, "name"))
                         .orElseThrow(() -> Refusal.malformed("this entry names no role", Nodes.start(node)));
-        Role role = finder.find(statics.text(name, place.variables()), user, place.collections(), name.span());
+        Role role = finder.find(
+                statics.importedName(Templates.of(name), name, place.variables()),
+                user,
+                place.collections(),
+                name.span());
         if (dependents.contains(role.path())) {
             throw new Refusal(Diagnostic.error(
                     PlaybookErrorCode.INCLUDE_CYCLE, "role `" + role.name() + "` depends on itself", name.span()));

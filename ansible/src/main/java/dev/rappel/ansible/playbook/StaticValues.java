@@ -81,12 +81,30 @@ final class StaticValues implements TaskCompiler.Constants {
         return values.iterator().next();
     }
 
+    /**
+     * Evaluates the name of an imported file or role. Ansible does that without the variables of any host, so they are
+     * used only if there is no other way.
+     */
+    String importedName(Evaluable name, YamlNode node, VariableStack variables) throws Refusal {
+        HostScope hostless = variables.on(Optional.empty(), _ -> new NameBindings.Absent(), _ -> {});
+        return text(
+                JinjaExpression.evaluate(name, hostless, node.span())
+                                instanceof EvaluationResult.Known(Value.Scalar text)
+                        ? text
+                        : evaluate(name, node, variables),
+                node);
+    }
+
     Value evaluate(YamlNode node, VariableStack variables) throws Refusal {
         return evaluate(Templates.of(node), node, variables);
     }
 
     String text(YamlNode node, VariableStack variables) throws Refusal {
-        if (evaluate(node, variables) instanceof Value.Scalar text) {
+        return text(evaluate(node, variables), node);
+    }
+
+    private static String text(Value value, YamlNode node) throws Refusal {
+        if (value instanceof Value.Scalar text) {
             return text.written();
         }
         throw Refusal.malformed("expected a string", Nodes.start(node));

@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.task.Action;
 import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Loop;
+import dev.rappel.ansible.task.NoLog;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.task.TaskCompiler;
@@ -224,7 +225,10 @@ final class TaskExpander {
         if (isTrue("run_once", task.place()) && !loadsVariables(task)) {
             conditions.addFirst(chooseFirstHost(task.place(), span));
         }
-        return new Selection(playbook.newKey(span), span, task.loop(), conditions, target);
+        Optional<NoLog> noLog = NoLog.of(task.place().context().keywords());
+        Optional<Loop> loop = task.loop()
+                .map(items -> noLog.map(hidden -> hidden.masking(items)).orElse(items));
+        return new Selection(playbook.newKey(span), span, loop, conditions, target);
     }
 
     /** Whether {@code run_once} shares what the task includes with all hosts. Tasks are included on one host only. */

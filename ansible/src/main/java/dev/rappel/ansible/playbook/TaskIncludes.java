@@ -20,7 +20,12 @@ record TaskIncludes(TaskExpander expander) {
     Path importedFile(Invocation task) throws Refusal {
         task.rejectLoop();
         task.action().allowOnly(Set.of("file"));
-        return find(expander.statics().text(task.required("file"), task.place().variables()), task, true);
+        YamlNode name = task.required("file");
+        return find(
+                expander.statics()
+                        .importedName(Templates.of(name), name, task.place().variables()),
+                task,
+                true);
     }
 
     void includeTasks(Invocation task) throws Refusal {

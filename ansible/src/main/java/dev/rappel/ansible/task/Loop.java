@@ -129,6 +129,10 @@ public record Loop(
         });
     }
 
+    Loop withItems(Evaluable other) {
+        return new Loop(other, node, isSingle, variable, indexVariable, extended, listsAllItems);
+    }
+
     /** Returns the names of the variables of an iteration. */
     public List<String> names() {
         List<String> names = new ArrayList<>(List.of(variable, "ansible_loop_var"));

@@ -43,9 +43,6 @@ final class ModuleArguments {
     /** The magic variables that a module receives if it declares an argument with their name. */
     private static final Set<String> FROM_VARIABLES = Set.of("playbook_dir", "inventory_hostname");
 
-    /** Shorter values are not masked in other output, which they would garble. */
-    private static final int MIN_MASKED_LENGTH = 8;
-
     private final AnsibleModule module;
     private final ModuleSpec<?> spec;
     private final Action action;
@@ -79,7 +76,7 @@ final class ModuleArguments {
         }
         addSource();
         addFromKeywords();
-        Optional<JinjaExpression> noLog = keywords.get("no_log").map(Conditions::flag);
+        Optional<NoLog> noLog = NoLog.of(keywords);
         values.forEach((name, value) -> {
             Evaluable evaluable = noLog.isEmpty() ? value.evaluable() : concealed(name, value.evaluable(), noLog.get());
             parts.add(evaluable);
@@ -332,23 +329,17 @@ final class ModuleArguments {
         }
     }
 
-    private Evaluable concealed(String name, Evaluable argument, JinjaExpression noLog) {
+    private Evaluable concealed(String name, Evaluable argument, NoLog noLog) {
         if (SUBJECTS.contains(name) && spec.argument(name).isPresent()) {
             return argument;
         }
         return argument.then((value, scope) -> {
-            if (noLog.evaluable().evaluate(scope) instanceof Binding.Known(Value.Bool hidden) && !hidden.truth()) {
+            if (!noLog.applies(scope) || typeOf(name) instanceof ValueType.Choice) {
                 return new Binding.Known(value);
             }
-            return new Binding.Known(UntypedDecoder.map(value, leaf -> {
-                if (!(leaf instanceof Value.Text(String text)) || typeOf(name) instanceof ValueType.Choice) {
-                    return leaf;
-                }
-                if (text.length() >= MIN_MASKED_LENGTH && !text.contains("\n")) {
-                    scope.maskSecretsIn(new Value.Secret(leaf));
-                }
-                return new Value.Secret(leaf);
-            }));
+            NoLog.mask(value, scope);
+            return new Binding.Known(
+                    UntypedDecoder.map(value, leaf -> leaf instanceof Value.Text ? new Value.Secret(leaf) : leaf));
         });
     }
 

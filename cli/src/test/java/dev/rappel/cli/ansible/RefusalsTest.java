@@ -156,7 +156,7 @@ final class RefusalsTest {
                     "- {hosts: localhost, connection: local, gather_facts: false, tasks: [{stat: {path: /}}]}\n");
 
             assertThat(LocalRuns.rappel(directory, "plan", task.toString(), "--ansible", hosts)
-                            .expect(REFUSED)
+                            .expect(INVALID)
                             .text())
                     .contains("`ansible_connection: local`", "site.yml:5");
             LocalRuns.rappel(directory, "plan", play.toString(), "--ansible", hosts)

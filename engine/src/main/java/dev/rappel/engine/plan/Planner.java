@@ -174,6 +174,9 @@ public final class Planner {
                 .toList();
         boolean afterChanges = changes;
         predicted.add(play, task, hosts(executors));
+        List<TaskEvaluation> started = hosts(executors).stream()
+                .map(host -> new TaskEvaluation(play, task, host, values.bindings(host.name())).withFixedItems())
+                .toList();
         List<HostIterations> hostIterations = parallel.map(
                 executors, host -> planIterations(play, task, number, host, partitions, prefetch, afterChanges));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
@@ -197,7 +200,7 @@ public final class Planner {
                     own.forEach(call -> recordResult(task, host.name(), call));
                 }
                 if (!kept) {
-                    new TaskEvaluation(play, task, host, values.bindings(host.name()))
+                    new TaskEvaluation(play, task, host, started.get(i).learned())
                             .register(values, results, results.size() == own.size());
                 }
             }

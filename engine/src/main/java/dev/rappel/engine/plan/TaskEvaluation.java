@@ -34,7 +34,18 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
     }
 
     private Optional<List<Value>> items() {
+        if (learned.find(BuiltInNames.ITEMS) instanceof NameBindings.Known(Value.ListValue(var fixed))) {
+            return Optional.of(fixed);
+        }
         return loop().map(r -> r instanceof EvaluationResult.Known(Value v) ? elements(v) : null);
+    }
+
+    /** Evaluates the loop now for a later {@link #registered}, since its iterations may change what it reads. */
+    public TaskEvaluation withFixedItems() {
+        return task.register()
+                .flatMap(_ -> items())
+                .map(items -> with(learned.with(BuiltInNames.ITEMS, new Value.ListValue(items))))
+                .orElse(this);
     }
 
     static List<Value> elements(Value list) {

@@ -106,7 +106,9 @@ record AttemptJudge(
         }
         Optional<ResultJudge.UnmetCondition> unmet =
                 // With `retries: 0`, Ansible does not evaluate `until`.
-                task().results().format().countsAttempts() && maxAttempts == 1 ? Optional.empty() : judge.unmetUntil(judged.result(), facts);
+                task().results().format().countsAttempts() && maxAttempts == 1
+                        ? Optional.empty()
+                        : judge.unmetUntil(judged.result(), facts);
         if (unmet.isEmpty() && !judged.hasFailed()) {
             return new Outcome(succeeded(done, judged.result(), facts));
         }

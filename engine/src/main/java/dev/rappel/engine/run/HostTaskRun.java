@@ -41,6 +41,7 @@ final class HostTaskRun {
     private final Task task;
     private final int number;
     private final Host host;
+    private final TaskEvaluation started;
     private final List<Value.MapValue> results = new ArrayList<>();
     private final SequencedMap<String, Value> facts = new LinkedHashMap<>();
 
@@ -65,6 +66,7 @@ final class HostTaskRun {
         this.task = task;
         this.number = number;
         this.host = context.host(host);
+        this.started = evaluation().withFixedItems();
     }
 
     /** Returns the values for later tasks: facts, variables and the registered result. */
@@ -72,7 +74,7 @@ final class HostTaskRun {
         SequencedMap<String, Value> all = new LinkedHashMap<>(facts);
         task.register()
                 .filter(_ -> !evaluation().keepsRegistered())
-                .ifPresent(name -> evaluation().registered(results).ifPresent(v -> all.put(name, v)));
+                .ifPresent(name -> started.registered(results).ifPresent(v -> all.put(name, v)));
         return all;
     }
 

@@ -1,0 +1,45 @@
+package dev.rappel.ansible.task;
+
+import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.engine.value.Value;
+import java.util.Optional;
+
+/** The {@code no_log} of a task. */
+public record NoLog(Evaluable condition) {
+    /** Shorter values are not masked in other output, which they would garble. */
+    private static final int MIN_MASKED_LENGTH = 8;
+
+    public static Optional<NoLog> of(Keywords keywords) {
+        return keywords.get("no_log")
+                .map(node -> new NoLog(Conditions.flag(node).evaluable()));
+    }
+
+    /** A condition that cannot be evaluated counts as true. */
+    boolean applies(HostScope scope) {
+        return !(condition.evaluate(scope) instanceof Binding.Known(Value.Bool hidden) && !hidden.truth());
+    }
+
+    /** Returns the loop with its items masked in all output. */
+    public Loop masking(Loop loop) {
+        return loop.withItems(loop.items().then((items, scope) -> {
+            if (applies(scope)) {
+                mask(items, scope);
+            }
+            return new Binding.Known(items);
+        }));
+    }
+
+    /** Masks the strings of a value in all output. */
+    static void mask(Value value, HostScope scope) {
+        switch (value) {
+            case Value.Text(String text)
+            when text.length() >= MIN_MASKED_LENGTH && !text.contains("\n") ->
+                scope.maskSecretsIn(new Value.Secret(value));
+            case Value.ListValue(var items) -> items.forEach(item -> mask(item, scope));
+            case Value.MapValue(var fields) -> fields.values().forEach(field -> mask(field, scope));
+            default -> {}
+        }
+    }
+}

@@ -1,0 +1,1 @@
+- {debug: {msg: changing}, changed_when: true}
