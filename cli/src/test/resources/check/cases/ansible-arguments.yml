@@ -1,4 +1,5 @@
 - hosts: app
+  defaults: {}
   tasks:
     - assert: {that: "true", msg: never, quiet: true}
     - file: {dest: /srv, state: directory}

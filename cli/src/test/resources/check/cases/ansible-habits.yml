@@ -1,4 +1,5 @@
 - hosts: app
+  defaults: {}
   tasks:
     - systemd: {name: app, state: reloaded}
     - assemble: {src: a.d, dest: /opt}

@@ -1,6 +1,7 @@
 - hosts: app
+  defaults: {}
   tasks:
-    - fetch: ls
+    - raw: ls
     - apt_key: {url: x}
     - ansible.posix.synchronize: {src: a, dest: /b}
     - ansible.posix.sysctl: {name: vm.swappiness, value: "1"}

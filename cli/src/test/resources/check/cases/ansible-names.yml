@@ -1,4 +1,5 @@
 - hosts: app
+  defaults: {}
   tasks:
     - debug: {msg: "{{hostvars['app1']['port']}} {{hostvars.app1}} {{ansible_facts['hostname']}}"}
     - debug: {msg: "{{ansible_hostname}} {{ansible_default_ipv4.address}} {{ansible_host}} {{omit}}"}

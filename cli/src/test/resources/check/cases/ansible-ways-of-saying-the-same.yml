@@ -1,4 +1,5 @@
 - hosts: app
+  defaults: {}
   tasks:
     - apt: {pkg: [nginx, curl], state: installed, update-cache: yes, force_apt_get: true}
     - ansible.builtin.yum: {name: curl, state: removed, disable_gpg_check: no}

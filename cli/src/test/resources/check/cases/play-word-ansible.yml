@@ -1,4 +1,5 @@
 - hosts: app
+  defaults: {}
   max_fail_percentage: 10
   gather_subset: [min]
   roles: [web]

@@ -1,4 +1,5 @@
 - hosts: app
+  defaults: {}
   tasks:
     - command: uptime
       ignore_errors: true

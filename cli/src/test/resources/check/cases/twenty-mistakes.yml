@@ -39,6 +39,6 @@
       delegate_to: app9
       loop: 3
     - include_tasks: missing.yml
-    - fetch: echo
+    - raw: echo
     - pause: {seconds: 1, minutes: 2}
     - assert: {that: ["size(groups['app']) > 2", "version > 3"]}

@@ -131,6 +131,12 @@ final class HandlerDefinitions {
         }
     }
 
+    /** Stops these names from notifying the handlers so far, because the native play defines handlers with them. */
+    void hide(Set<String> names) {
+        definitions.forEach(
+                definition -> definition.name().filter(names::contains).ifPresent(definition.topics()::remove));
+    }
+
     List<TaskSequence.Handler> build() {
         List<TaskSequence.Handler> handlers = new ArrayList<>();
         for (int i = 0; i < definitions.size(); i++) {

@@ -72,6 +72,7 @@ final class NativePlayRoles {
         }
         roles.forEach(role -> expander.roles().addHandlers(role, place));
         roles.forEach(role -> expander.roles().expand(role, place));
+        expander.roles().handlers().hide(play.handlerNames());
         return expander.roles().handlers().build();
     }
 

@@ -3,6 +3,7 @@ package dev.rappel.cli.session;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.playbook.model.TagSelection;
+import dev.rappel.engine.text.SecretMasker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +14,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Options that select hosts, variables and tasks, shared by all commands that read playbooks. */
 public final class PlaybookOptions {
@@ -31,6 +34,9 @@ public final class PlaybookOptions {
 
     @Mixin
     private AnsibleOptions ansible = new AnsibleOptions();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
 
     private Optional<AdHocTask> task = Optional.empty();
 
@@ -82,6 +88,22 @@ public final class PlaybookOptions {
      */
     boolean onlyExtra() {
         return hosts.inventories().isEmpty() && hosts.limit().isEmpty() && tags.isEmpty() && skipTags.isEmpty();
+    }
+
+    /** Returns the help that repeats the command with {@code --ansible}. */
+    String ansibleRemedy(List<Path> playbooks, boolean become) {
+        List<String> arguments = new ArrayList<>();
+        arguments.add(List.of("check", "run").contains(command.name()) ? command.name() : "plan");
+        // A playbook that cannot be read cannot tell which values are secret.
+        Set<String> values = hosts.extra().stream()
+                .filter(extra -> !extra.strip().startsWith("@"))
+                .collect(Collectors.toSet());
+        for (String argument : toRequest(playbooks, become).arguments()) {
+            arguments.add(arguments.getLast().equals("-e") && values.contains(argument) ? SecretMasker.MASK : argument);
+        }
+        arguments.add("--ansible");
+        return "read it with `--ansible`" + (values.isEmpty() ? "" : ", filling in the `-e` values") + ": `rappel "
+                + PlanRequest.quote(arguments) + "`";
     }
 
     public PlanRequest toRequest(List<Path> playbooks, boolean become) {

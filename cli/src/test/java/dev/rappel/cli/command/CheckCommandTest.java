@@ -3,6 +3,17 @@ package dev.rappel.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.Main;
+import dev.rappel.cli.session.LoadedPlaybooks;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -114,6 +126,37 @@ final class CheckCommandTest {
         assertThat(answer.out())
                 .startsWith("ok: 4 hosts, ")
                 .contains("some.yml read as variables", "hosts.ini read as inventory");
+    }
+
+    @Test
+    void the_roles_of_a_native_play_inherit_become_and_tags(@TempDir Path directory) throws Exception {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("roles/app/tasks")).resolve("main.yml"), """
+            - command: id
+            - {command: id, become: false}
+            """);
+        Path playbook = Files.writeString(
+                directory.resolve("site.yml"),
+                "- {hosts: all, gather_facts: false, become: true, tags: web, roles: [app]}");
+
+        List<Task> tasks = LoadedPlaybooks.of(List.of(playbook), new PlaybookOptions())
+                .playbooks()
+                .getFirst()
+                .plays()
+                .getFirst()
+                .tasks();
+
+        Host host = InventoryReader.read(new SourceText("hosts.ini", "h1"), new DiagnosticCollector())
+                .host("h1")
+                .orElseThrow();
+        assertThat(tasks)
+                .extracting(task -> TemplatedValueEvaluator.evaluate(
+                        task.become().user().orElseThrow(), task.scope().bindings(host, NameBindings.of(Map.of()))))
+                .containsExactly(
+                        new EvaluationResult.Known(new Value.Text("root")),
+                        new EvaluationResult.Known(new Value.Nothing()));
+        assertThat(check(playbook, "-t", "web").out()).contains(" 2 tasks");
+        assertThat(check(playbook, "--skip-tags", "web").out()).contains(" 0 tasks");
     }
 
     @Test

@@ -83,6 +83,70 @@ final class LocalRunTest {
         assertThat(output).contains("\"ping\" : \"x y\"");
     }
 
+    private void write(String path, String text) throws IOException {
+        Path file = directory.resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+
+    @Test
+    void a_native_play_runs_roles_first_and_notifies_their_handlers() throws Exception {
+        write("roles/app/defaults/main.yml", "{port: 1, level: role, colour: red}");
+        write("roles/app/tasks/main.yml", """
+            - shell: echo role {{ port + 1 }} {{ level }} {{ colour | upper }} {{ token | length }} >> log
+              notify: Report
+            - debug: msg="token {{ token }}"
+            """);
+        write("roles/app/handlers/main.yml", """
+            - {name: Restart, shell: echo restart >> log}
+            - {name: Report, shell: echo hidden >> log}
+            """);
+        write("site.yml", """
+            - hosts: localhost
+              gather_facts: false
+              defaults: {level: play}
+              vars: {port: 80, token: hunter2}
+              secrets: [token]
+              roles: [{role: app, tags: app}]
+              tasks:
+                - block: [{shell: "echo task {{port}} >> log"}]
+                  notify: Restart
+                  tags: own
+              handlers:
+                - {name: Report, shell: echo report >> log}
+            """);
+
+        assertThat(rappel(directory, "run", "site.yml", "-y")).as(output).isZero();
+        assertThat(output).contains("localhost  " + SecretMasker.MASK).doesNotContain("hunter2", "warning");
+        assertThat(directory.resolve("log")).hasContent("role 81 play RED 7\ntask 80\nrestart\nreport");
+
+        Files.delete(directory.resolve("log"));
+        assertThat(rappel(directory, "run", "site.yml", "-y", "--skip-tags", "app"))
+                .as(output)
+                .isZero();
+        assertThat(directory.resolve("log")).hasContent("task 80\nrestart");
+    }
+
+    @Test
+    void the_command_suggested_for_an_ansible_playbook_runs_it() throws Exception {
+        write("site.yml", """
+            - hosts: localhost
+              gather_facts: false
+              tasks:
+                - shell: echo {{ item | upper }} >> log
+                  with_items: [a, b]
+            """);
+        assertThat(rappel(directory, "plan", "site.yml", "-e", "token=hunter2")).isEqualTo(65);
+        assertThat(output).contains("`rappel plan site.yml -e ").doesNotContain("hunter2");
+
+        assertThat(rappel(directory, "run", "site.yml", "-y")).isEqualTo(65);
+        assertThat(output).containsOnlyOnce("error[").contains("R0343", "site.yml:4:");
+        String command = output.replaceFirst("(?s).*`rappel (run [^`]*)`.*", "$1");
+
+        assertThat(rappel(directory, (command + " -y").split(" "))).as(output).isZero();
+        assertThat(directory.resolve("log")).hasContent("A\nB");
+    }
+
     @Test
     void exec_needs_approval_and_hosts() throws Exception {
         assertThat(rappel(directory, "exec", "localhost", "-a", "touch file"))

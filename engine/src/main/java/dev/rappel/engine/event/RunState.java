@@ -43,6 +43,9 @@ public final class RunState {
         /** The tasks whose changes have not been rolled back. */
         private final Set<Followed> changed = new HashSet<>();
 
+        /** The tasks for which the current rollback has started a step. */
+        private final Set<Followed> undoing = new HashSet<>();
+
         /** The tasks that have reported a change, as opposed to having only started one. */
         private final Set<Followed> reported = new HashSet<>();
 
@@ -121,16 +124,19 @@ public final class RunState {
                 HostState host = of(started.host());
                 host.finished.putAll(host.open);
                 host.open = host.finished;
-                host.open.keySet().forEach(place -> {
-                    host.changed.remove(task(place));
-                    host.reached.remove(task(place));
-                });
+                host.open.keySet().forEach(place -> host.reached.remove(task(place)));
                 host.finished = new LinkedHashMap<>();
             }
+            case Event.UndoStepStarted step -> of(step.place().host()).undoing.add(task(step.place()));
             case Event.HostLost lost -> of(lost.host()).status = HostStatus.UNREACHABLE;
             case Event.UndoEnded ended -> {
                 HostState host = of(ended.host());
                 host.open.clear();
+                // A change that may still be in place keeps its follow-ups due.
+                if (ended.stuck().isEmpty()) {
+                    host.changed.removeAll(host.undoing);
+                }
+                host.undoing.clear();
                 host.status = undone(ended, host.status);
             }
             case Event.RunEnded ended -> ended.hosts().forEach(host -> of(host.host()).status = host.standing());
@@ -269,11 +275,8 @@ public final class RunState {
                             && host.reached.getOrDefault(own, 0)
                                     < hostPlan.iterations().size()) {
                         lines.add(hostPlan.host() + "  \"" + task.title() + "\"");
-                        changed.forEach(one -> changes.add(new EarlierChange(
-                                hostPlan.host(),
-                                one.play(),
-                                one.task(),
-                                plays.get(one.play()).tasks().get(one.task()).title())));
+                        changed.forEach(one ->
+                                changes.add(EarlierChange.of(hostPlan.host(), plays.get(one.play()), one.task())));
                     }
                 }
             }

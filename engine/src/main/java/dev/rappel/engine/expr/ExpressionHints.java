@@ -29,6 +29,7 @@ final class ExpressionHints {
             Map.entry("starts_with", "`text.startsWith('…')`"),
             Map.entry("ends_with", "`text.endsWith('…')`"),
             Map.entry("hasPrefix", "`text.startsWith('…')`"),
+            Map.entry("not", "`!(…)`"),
             Map.entry("len", "`size(…)`"),
             Map.entry("length", "`size(…)`"),
             Map.entry("count", "`size(…)`"),

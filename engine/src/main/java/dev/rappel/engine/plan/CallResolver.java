@@ -85,7 +85,7 @@ public final class CallResolver {
         this.plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         for (EarlierChange change : changes) {
             change.in(plays)
-                    .ifPresent(task -> changedEarlier
+                    .forEach(task -> changedEarlier
                             .computeIfAbsent(task, _ -> new HashSet<>())
                             .add(change.host()));
         }

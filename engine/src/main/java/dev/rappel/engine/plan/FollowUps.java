@@ -1,14 +1,12 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.playbook.model.Notification;
 import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.text.Diagnostic;
-import dev.rappel.engine.text.DidYouMean;
-import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
@@ -84,7 +82,8 @@ public final class FollowUps {
                         for (Value topic : TaskEvaluation.elements(value)) {
                             String name = topic instanceof Value.Scalar scalar ? scalar.written() : "";
                             if (!listeners.containsKey(name)) {
-                                return Optional.of(unknownHandler(name, topics.span(), listeners.keySet()));
+                                return Optional.of(
+                                        Notification.unknownHandler(name, topics.span(), listeners.keySet()));
                             }
                             notifier.mark(listeners.get(name), certain);
                         }
@@ -97,11 +96,6 @@ public final class FollowUps {
             }
         }
         return Optional.empty();
-    }
-
-    private static Diagnostic unknownHandler(String name, SourceSpan span, Set<String> known) {
-        return Diagnostic.error(PlaybookErrorCode.UNKNOWN_HANDLER, "no handler is named `" + name + "`", span)
-                .help(DidYouMean.question(name, known).orElse("add it under `handlers`"));
     }
 
     private record Notifier(String host, LearnedValues values) {

@@ -28,8 +28,11 @@ public final class IncludeConditionEvaluator {
                         .map(ConditionalInclude::id)
                         .toList();
         NameBindings seen = values.bindings(host.name());
+        boolean entered = false;
         for (ConditionalInclude include : play.tasks().get(task).includes()) {
-            if (!enclosing.contains(include.id())) {
+            // Adjacent copies of a handler differ only in their outer includes.
+            entered |= !enclosing.contains(include.id());
+            if (entered) {
                 decide(include, host, values);
             }
             if (firstUnmet(include, host, seen).isPresent()) {

@@ -3,9 +3,7 @@ package dev.rappel.engine.template;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
-import dev.rappel.engine.value.AnsibleVariableHints;
 import dev.rappel.engine.value.EmbeddedPosition;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,18 +47,8 @@ final class JinjaHints {
             return jinja("inline conditionals are not supported in templates", span)
                     .help("write `{{#name}}a{{/name}}{{^name}}b{{/name}}`, with a boolean variable");
         }
-        Matcher call = CALL.matcher(content);
-        if (call.matches()) {
-            return call(call.group(1), span);
-        }
-        Optional<String> ansible = content.contains("[")
-                ? AnsibleVariableHints.hintFor(
-                        content.substring(0, content.indexOf('[')).strip())
-                : Optional.empty();
-        if (ansible.isPresent()) {
-            return Diagnostic.error(
-                            TemplateErrorCode.NOT_MUSTACHE, "`" + content + "` is only available in Ansible", span)
-                    .help(ansible.get());
+        if (CALL.matcher(content).matches()) {
+            return jinja("functions cannot be called in a template", span).help("a tag can only contain a name");
         }
         Matcher index = INDEX.matcher(content);
         if (index.matches()) {
@@ -101,22 +89,7 @@ final class JinjaHints {
                         + " `{{#name}}{{name}}{{/name}}{{^name}}otherwise{{/name}}`");
             case "dict2items" -> error.help(AS_LIST);
             case "join" -> error.help("write `{{#list}}{{.}} {{/list}}`");
-            case "quote" -> error.help("put literal quotes around the tag");
-            case "int", "string", "float", "bool" ->
-                error.help("remove the filter: values are rendered as written, and arguments are converted to their"
-                        + " declared type");
-            case "to_json", "to_nice_json", "to_yaml", "to_nice_yaml" ->
-                error.help("write the structure literally, with a tag for each value");
             default -> error.help("store the result in a variable and reference the variable here");
-        };
-    }
-
-    private static Diagnostic call(String function, SourceSpan span) {
-        return switch (function) {
-            case "lookup", "query", "q" ->
-                jinja("`" + function + "` is not supported", span)
-                        .help("read files with `vars_files`, and pass values with `-e`");
-            default -> jinja("functions cannot be called in a template", span).help("a tag can only contain a name");
         };
     }
 

@@ -3,7 +3,7 @@ package dev.rappel.engine.value;
 import java.util.Map;
 import java.util.Optional;
 
-/** Hints for Ansible's magic variables and facts that Rappel does not define. */
+/** Hints for Ansible's magic variables and facts that native tasks do not have. */
 public final class AnsibleVariableHints {
     private static final String PREFIX = "ansible_";
 
@@ -11,7 +11,7 @@ public final class AnsibleVariableHints {
             "this variable is only defined for hosts that set it in the inventory; for the host's name, use `inventory_hostname`";
 
     private static final String FACTS =
-            "Rappel's facts have different names: add a `- facts:` task first and use `host.os`, `host.arch` and so on"
+            "native facts have different names: add a `- facts:` task first and use `host.os`, `host.arch` and so on"
                     + " (`rappel modules facts` lists them)";
 
     private static final String HOSTS = "use `groups` for host names, such as `groups.all`";
@@ -33,7 +33,7 @@ public final class AnsibleVariableHints {
             Map.entry("omit", "leave the argument out, or write the task twice with `when`"),
             Map.entry("inventory_dir", "use a path relative to `playbook_dir`"),
             Map.entry("inventory_file", "use a path relative to `playbook_dir`"),
-            Map.entry("role_path", "roles are not supported; use a path relative to `playbook_dir`"));
+            Map.entry("role_path", "it is defined only in roles; use a path relative to `playbook_dir`"));
 
     /**
      * Maps Ansible facts to Rappel facts, without the {@code ansible_} and {@code host.} prefixes.
@@ -55,6 +55,11 @@ public final class AnsibleVariableHints {
             Map.entry("virtualization_type", "virtualization"));
 
     private AnsibleVariableHints() {}
+
+    /** Whether the name is one of Ansible's magic variables or facts. */
+    public static boolean isAnsibleName(String name) {
+        return NAMES.containsKey(name) || name.startsWith(PREFIX);
+    }
 
     /** Returns the hint for a known Ansible variable or fact. */
     public static Optional<String> hintFor(String name) {

@@ -135,8 +135,33 @@ public final class AnsibleArguments {
     private static final Set<String> ON_HOST =
             Set.of("copy.remote_src=true", "unarchive.copy=false", "unarchive.remote_src=true");
 
+    /** Arguments that must be refused because they would otherwise become part of a command, or a variable. */
+    private static final Set<String> RESERVED = Set.of(
+            "command.executable",
+            "command.expand_argument_vars",
+            "command.stdin_add_newline",
+            "command.strip_empty_ends",
+            "command.warn",
+            "set_fact.cacheable",
+            "shell.argv",
+            "shell.warn");
+
+    /** Whether Ansible takes this name as an argument of a module that otherwise accepts any name or text. */
+    public static boolean isReserved(String module, String argument) {
+        return RESERVED.contains(module + "." + argument);
+    }
+
+    /** Names that users often write by mistake, and that are too far from the right ones for a suggestion. */
+    private static final Map<String, String> MISTAKES =
+            Map.of("copy.source", "src", "get_url.path", "dest", "get_url.sha256sum", "checksum");
+
+    /** Returns the argument that an alias or a commonly mistaken name stands for. */
+    public static Optional<String> intended(String module, String argument) {
+        return name(module, argument).or(() -> Optional.ofNullable(MISTAKES.get(module + "." + argument)));
+    }
+
     /** Returns Rappel's name for an Ansible argument alias. */
-    static Optional<String> name(String module, String argument) {
+    private static Optional<String> name(String module, String argument) {
         return Optional.ofNullable(ALIASES.get(module + "." + argument));
     }
 

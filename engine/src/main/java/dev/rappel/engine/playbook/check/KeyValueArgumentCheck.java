@@ -2,11 +2,9 @@ package dev.rappel.engine.playbook.check;
 
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ModuleUseErrorCode;
-import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.EmbeddedPosition;
 import dev.rappel.engine.value.YamlNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -35,32 +33,18 @@ public final class KeyValueArgumentCheck {
         List<MatchResult> found = KEYS.matcher(open)
                 .results()
                 .filter(m -> module.argument(m.group(1)).isPresent()
-                        || hintFor(module, m.group(1)).isPresent())
+                        || AnsibleArguments.isReserved(module.name(), m.group(1)))
                 .toList();
         if (found.isEmpty()) {
             return Optional.empty();
         }
         MatchResult first = found.getFirst();
-        List<String> keys = new ArrayList<>(module.freeForm().stream().toList());
-        found.stream()
-                .map(m -> m.group(1))
-                .filter(key -> module.argument(key).isPresent())
-                .forEach(keys::add);
-        Optional<String> instead = hintFor(module, first.group(1));
         return Optional.of(Diagnostic.error(
                         ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
                         "`" + first.group(1) + "` would be passed to the command, not to `" + name + "`",
                         EmbeddedPosition.of(text).span(first.start(1), first.end()))
-                .help(instead.orElseGet(() -> "write "
-                        + DiagnosticPhrases.list(
-                                keys.stream().map(k -> k + ": …").toList())
-                        + " under `"
-                        + name
-                        + ":`, one per line"))
+                .help("write the arguments of `" + name + "` as a mapping, with the command under `"
+                        + module.freeForm().orElseThrow() + "`")
                 .help("if it belongs to the command itself, put it in quotes"));
-    }
-
-    private static Optional<String> hintFor(ModuleSpec<?> module, String key) {
-        return AnsibleKeywordHints.insteadOfArgument(module.name(), key);
     }
 }

@@ -1,6 +1,8 @@
 package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
@@ -22,6 +24,12 @@ public record Notification(String variable, List<Integer> notifiers, SourceSpan 
 
     public Notification {
         notifiers = List.copyOf(notifiers);
+    }
+
+    /** Returns the error for a name under {@code notify} that is none of the known topics. */
+    public static Diagnostic unknownHandler(String name, SourceSpan span, Set<String> known) {
+        return Diagnostic.error(PlaybookErrorCode.UNKNOWN_HANDLER, "no handler is named `" + name + "`", span)
+                .help(DidYouMean.question(name, known).orElse("add it under `handlers`"));
     }
 
     @Override

@@ -45,7 +45,11 @@ public enum PlaybookErrorCode implements DiagnosticCode {
      * A command that stops a systemd unit or shuts down the host, but does not declare this with {@code disrupts}.
      */
     UNDECLARED_DISRUPTION("R0339"),
-    UNKNOWN_HANDLER("R0340");
+    UNKNOWN_HANDLER("R0340"),
+    UNUSED_HANDLER("R0341"),
+    /** A duplicate handler, or a misplaced {@code notify}, {@code listen} or {@code meta}. */
+    HANDLER_USE("R0342"),
+    ANSIBLE_PLAYBOOK("R0343");
 
     private final String id;
 

@@ -19,6 +19,10 @@ public final class TaskKeywords {
             "become_user",
             "vars",
             "tags",
+            "notify",
+            "listen",
+            "meta",
+            "block",
             "include_tasks",
             "import_tasks");
 

@@ -26,6 +26,13 @@ public final class TaskSequence {
         public Handler {
             topics = Set.copyOf(topics);
         }
+
+        /** Whether the task lists one of the topics, or a template that may yield one. */
+        public boolean mayBeNotifiedBy(Task task) {
+            return task.notified().stream()
+                    .anyMatch(topic -> !(topic instanceof TemplatedValue.Known(Value.Scalar name, var _))
+                            || topics.contains(name.written()));
+        }
     }
 
     /** @param listeners the {@link Notification#variable}s of the handlers, by topic */
@@ -87,17 +94,11 @@ public final class TaskSequence {
 
         void add(Task task) {
             for (int i = 0; i < handlers.size() && !task.notified().isEmpty(); i++) {
-                if (mayNotify(task, handlers.get(i))) {
+                if (handlers.get(i).mayBeNotifiedBy(task)) {
                     notifiers.computeIfAbsent(i, _ -> new ArrayList<>()).add(tasks.size());
                 }
             }
             tasks.add(task);
-        }
-
-        private static boolean mayNotify(Task task, Handler handler) {
-            return task.notified().stream()
-                    .anyMatch(topic -> !(topic instanceof TemplatedValue.Known(Value.Scalar name, var _))
-                            || handler.topics().contains(name.written()));
         }
 
         void flush(List<ConditionalInclude> includes) {

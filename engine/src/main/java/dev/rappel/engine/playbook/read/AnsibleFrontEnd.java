@@ -46,6 +46,7 @@ public interface AnsibleFrontEnd {
      * @param inventory the inventory with the variables next to the playbook
      * @param tags the tags that its roles inherit
      * @param conditions the conditions on {@code import_playbook}
+     * @param handlerNames the names of the play's own handlers, which hide those of its roles
      */
     record NativePlay(
             YamlNode.Mapping node,
@@ -55,7 +56,8 @@ public interface AnsibleFrontEnd {
             PlayNames names,
             Strategy strategy,
             Set<String> tags,
-            List<Expression> conditions) {}
+            List<Expression> conditions,
+            Set<String> handlerNames) {}
 
     /** Adds the tasks of a native play's roles, preceded by fact gathering, and returns the roles' handlers. */
     List<TaskSequence.Handler> addRoles(

@@ -7,7 +7,6 @@ import dev.rappel.engine.module.ExclusiveArguments;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.playbook.check.AnsibleArguments;
-import dev.rappel.engine.playbook.check.AnsibleKeywordHints;
 import dev.rappel.engine.playbook.check.ArgumentValueCheck;
 import dev.rappel.engine.playbook.check.KeyValueArgumentCheck;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
@@ -76,9 +75,7 @@ final class ArgumentReader {
             Optional<DeclaredArgument> argument = module.argument(name);
             if (argument.isPresent()) {
                 argument(argument.get(), entry).ifPresent(i -> read.put(name, i));
-            } else if (module.anyName().isPresent()
-                    && AnsibleKeywordHints.insteadOfArgument(module.name(), name)
-                            .isEmpty()) {
+            } else if (module.anyName().isPresent() && !AnsibleArguments.isReserved(module.name(), name)) {
                 inputs.any(entry.value()).ifPresent(i -> read.put(name, i));
             } else {
                 unknown(entry.key());
@@ -119,7 +116,7 @@ final class ArgumentReader {
 
     /** Returns the closest match for an unknown argument name. */
     private Optional<DeclaredArgument> closestArgument(YamlNode.Scalar name) {
-        return AnsibleKeywordHints.sameArgument(module.name(), name.text())
+        return AnsibleArguments.intended(module.name(), name.text())
                 .or(() -> DidYouMean.closest(name.text(), names()))
                 .flatMap(module::argument);
     }
@@ -275,7 +272,8 @@ final class ArgumentReader {
                         "`" + module.name() + "` has no argument `" + name + "`",
                         name.span())
                 .label("unknown argument");
-        Optional<String> instead = AnsibleKeywordHints.insteadOfArgument(module.name(), name.text());
+        Optional<String> instead =
+                AnsibleArguments.intended(module.name(), name.text()).map(own -> "write `" + own + "`");
         Optional<String> question = DidYouMean.question(name.text(), known);
         if (instead.isPresent()) {
             unknown = unknown.help(instead.get());
@@ -307,8 +305,8 @@ final class ArgumentReader {
                                 "`" + module.name() + "` needs `" + argument.name() + "`",
                                 place)
                         .note("`" + argument.name() + "`: " + argument.doc());
-                problems.add(AnsibleKeywordHints.insteadOfTaskWith(module.name(), mapping)
-                        .or(() -> argument.example().map(e -> "for example `" + argument.name() + ": " + e + "`"))
+                problems.add(argument.example()
+                        .map(e -> "for example `" + argument.name() + ": " + e + "`")
                         .map(missing::help)
                         .orElse(missing));
             }

@@ -2,6 +2,7 @@ package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.read.PlaybookDraft.HandlerDraft;
 import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
 import dev.rappel.engine.playbook.read.PlaybookDraft.TaskDraft;
 import dev.rappel.engine.text.Diagnostic;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Loads a playbook and expands its imports and includes. */
+/** Loads a playbook and expands its imports, includes and blocks. */
 final class IncludeResolver {
     /** The maximum nesting depth of includes. */
     static final int MAX_DEPTH = 20;
@@ -85,6 +86,7 @@ final class IncludeResolver {
                         trail.file().directory(),
                         trail.elements(),
                         tasks(play.entry("tasks"), trail),
+                        HandlerDraft.group(tasks(play.entry("handlers"), trail)),
                         tasks(guard(play), trail)));
             }
         }
@@ -126,14 +128,15 @@ final class IncludeResolver {
                         .help("begin each task with `- name: …`"));
                 continue;
             }
-            if (block(task, trail, tasks)) {
+            if (Blocks.isBlock(task)) {
+                block(task, trail, tasks);
                 continue;
             }
             Optional<YamlNode.Entry> include = include(task);
             if (include.isPresent()) {
                 enter(include.get(), task, trail).ifPresent(next -> included(include.get(), next, tasks));
             } else if (++taskCount <= MAX_TASKS) {
-                tasks.add(new TaskDraft(task, trail.file().directory(), trail.elements()));
+                tasks.add(Blocks.inherit(new TaskDraft(task, trail.file().directory(), trail.elements())));
             } else if (taskCount == MAX_TASKS + 1) {
                 problems.add(Diagnostic.error(
                                 PlaybookErrorCode.TOO_DEEP, "there are more than " + MAX_TASKS + " tasks", begin(task))
@@ -142,25 +145,26 @@ final class IncludeResolver {
         }
     }
 
-    /**
-     * Handles the unsupported {@code block} keyword by adding both the block, so that it is reported later, and its
-     * nested tasks, so that they are still checked. Returns false if the task is not a block.
-     */
-    private boolean block(YamlNode.Mapping task, Trail trail, List<TaskDraft> tasks) {
-        if (task.entry("block").isEmpty()) {
-            return false;
-        }
-        tasks.add(new TaskDraft(task, trail.file().directory(), trail.elements()));
+    /** Adds the tasks of a block. Those under the refused {@code rescue} and {@code always} are checked too. */
+    private void block(YamlNode.Mapping block, Trail trail, List<TaskDraft> tasks) {
+        Blocks.checkKeywords(block, problems);
         List<YamlNode.Mapping> longer = new ArrayList<>(trail.elements());
-        longer.add(task);
+        longer.add(block);
         Trail inside = new Trail(trail.file(), longer, trail.steps());
-        for (String word : List.of("block", "rescue", "always")) {
-            task.entry(word)
-                    .filter(e -> e.value() instanceof YamlNode.Sequence list
-                            && !list.items().isEmpty())
-                    .ifPresent(e -> tasks(e.value(), e.key().span(), inside, tasks));
+        for (YamlNode.Entry entry : block.entries()) {
+            boolean empty = entry.value() instanceof YamlNode.Sequence list
+                    ? list.items().isEmpty()
+                    : DiagnosticPhrases.isNothing(entry.value());
+            if (!empty
+                    && List.of("block", "rescue", "always").contains(entry.key().text())) {
+                tasks(entry.value(), entry.key().span(), inside, tasks);
+            } else if (entry.key().text().equals("block")) {
+                problems.add(Diagnostic.warning(
+                        PlaybookErrorCode.NOTHING_TO_DO,
+                        "this block has no tasks",
+                        entry.key().span()));
+            }
         }
-        return true;
     }
 
     private static Diagnostic nothing(SourceSpan place) {
@@ -213,7 +217,9 @@ final class IncludeResolver {
         List<String> allowed = word.equals(IMPORT) ? IMPORT_KEYWORDS : INCLUDE_KEYWORDS;
         for (YamlNode.Entry entry : element.entries()) {
             String other = entry.key().text();
-            if (!other.equals(include.key().text()) && !allowed.contains(other)) {
+            // HandlerReader checks that only handlers listen.
+            boolean listens = other.equals("listen") && word.equals(INCLUDE);
+            if (!other.equals(include.key().text()) && !allowed.contains(other) && !listens) {
                 problems.add(Diagnostic.error(
                                 PlaybookErrorCode.INCLUDE_WORD,
                                 "`" + entry.key() + "` cannot be used with `" + word + "`",

@@ -149,12 +149,12 @@ final class KeywordValueReader {
                         : unknown.note("valid keywords: " + String.join(", ", known)));
     }
 
-    /** Reports an unsupported Ansible keyword with a hint. */
-    void ansible(PlaybookErrorCode code, String where, YamlNode.Scalar keyword, String instead) {
-        problems.add(Diagnostic.error(
-                        code,
-                        "`" + keyword + "` is an Ansible keyword that Rappel's " + where + " do not support",
-                        keyword.span())
-                .help(instead));
+    /** Returns the elements of a keyword whose value is a list, a single element or null. */
+    static List<YamlNode> elements(YamlNode.Mapping node, String keyword) {
+        return node.entry(keyword)
+                .map(YamlNode.Entry::value)
+                .filter(value -> !DiagnosticPhrases.isNothing(value))
+                .map(value -> value instanceof YamlNode.Sequence list ? list.items() : List.of(value))
+                .orElse(List.of());
     }
 }

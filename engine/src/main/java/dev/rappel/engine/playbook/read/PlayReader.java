@@ -6,12 +6,11 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
-import dev.rappel.engine.playbook.check.AnsibleKeywordHints;
+import dev.rappel.engine.playbook.check.AnsibleKeywords;
 import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
 import dev.rappel.engine.playbook.check.NameUseCheck;
 import dev.rappel.engine.playbook.check.NameUses;
 import dev.rappel.engine.playbook.check.RunOnceCheck;
-import dev.rappel.engine.playbook.check.UnguardedCommandCheck;
 import dev.rappel.engine.playbook.check.VariablesSetByTasks;
 import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.BuiltInNames;
@@ -22,6 +21,8 @@ import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.ScopeBuilder;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TaskKeywords;
+import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.playbook.model.TemplatedVariables;
 import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
 import dev.rappel.engine.playbook.read.PlaybookDraft.TaskDraft;
@@ -29,6 +30,7 @@ import dev.rappel.engine.template.TemplateErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
@@ -40,6 +42,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads the plays of a playbook in order. */
 final class PlayReader {
@@ -59,13 +63,16 @@ final class PlayReader {
             "tags",
             "secrets",
             "if_stopped",
-            "tasks");
+            "roles",
+            "tasks",
+            "handlers");
 
     private static final Set<DiagnosticCode> UNKNOWN_NAMES =
             Set.of(ExpressionErrorCode.UNKNOWN_NAME, TemplateErrorCode.UNKNOWN_NAME);
 
     private final PlaybookContext request;
     private final KnownTagsAndVariables known;
+    private final Supplier<AnsibleFrontEnd> ansible;
     private final DiagnosticCollector problems;
     private final KeywordValueReader withoutVariables;
 
@@ -77,8 +84,14 @@ final class PlayReader {
 
     /**
      * @param known collects the tags and variables of the plays
+     * @param ansible is called only for a play with roles
      */
-    PlayReader(PlaybookContext request, KnownTagsAndVariables known, DiagnosticCollector problems) {
+    PlayReader(
+            PlaybookContext request,
+            KnownTagsAndVariables known,
+            Supplier<AnsibleFrontEnd> ansible,
+            DiagnosticCollector problems) {
+        this.ansible = ansible;
         this.request = request;
         this.known = known;
         this.problems = problems;
@@ -107,11 +120,9 @@ final class PlayReader {
         KeywordValueReader words = new KeywordValueReader(shared, problems);
         HostsReader.Selected selected =
                 new HostsReader(request, inventory, shared, problems).read(node, DiagnosticPhrases.begin(node));
-        // The guard can run after any task, so its tasks are numbered last.
-        List<TaskDraft> all = new ArrayList<>(draft.tasks());
-        all.addAll(draft.guard());
-        VariablesSetByTasks setByTasks =
-                VariablesSetByTasks.of(all.stream().map(TaskDraft::node).toList(), request.modules(), problems);
+        List<HandlerReader.Named> handlers = new HandlerReader(words, problems).read(draft);
+        ExecutionOrder order = new ExecutionOrder(draft, handlers);
+        VariablesSetByTasks setByTasks = VariablesSetByTasks.of(order.nodes(), request.modules(), problems);
         setByTasks.checkAgainst(namespaces());
         earlier.ifPresent(setByTasks::startWith);
         earlier = Optional.of(setByTasks);
@@ -134,7 +145,7 @@ final class PlayReader {
         NameUses nameUses = new NameUses();
         BecomeSettings become = TaskReader.become(node, scope, words, problems);
         become.user().ifPresent(u -> nameUses.use(u, NameUses.From.PLAY));
-        becomeUserAlone(node, scope);
+        becomeUserAlone(draft, scope);
         Set<String> tags = tags(draft, words);
         known.tags().addAll(tags);
         Strategy strategy = new StrategyReader(scope, nameUses, words, problems).read(node);
@@ -151,26 +162,30 @@ final class PlayReader {
                 words,
                 problems);
         RunOnceCheck runOnce = new RunOnceCheck(names, setByTasks, hosts, strategy, problems);
-        List<Task> tasks = new ArrayList<>();
-        for (int i = 0; i < draft.tasks().size(); i++) {
-            TaskDraft taskDraft = draft.tasks().get(i);
-            Optional<Task> task = reader.read(taskDraft, become, tags, i);
-            task.ifPresent(this::collectNames);
-            task.filter(Task::runOnce)
-                    .ifPresent(t -> taskDraft
-                            .node()
-                            .entry("run_once")
-                            .ifPresent(e -> runOnce.check(t, e.key().span())));
-            task.filter(t -> request.tags().selects(t.tags())).ifPresent(tasks::add);
-        }
-        List<Task> guard = new ArrayList<>();
-        for (int i = draft.tasks().size(); i < all.size(); i++) {
-            reader.read(all.get(i), become, tags, i).ifPresent(guard::add);
-        }
-        guard.forEach(this::checkGuard);
-        if (!guard.isEmpty()) {
-            tasks.forEach(new UnguardedCommandCheck(problems)::check);
-        }
+        PlayTasksReader tasks = new PlayTasksReader(reader, order, become, tags, request.tags(), runOnce, problems);
+        TaskSequence sequence = new TaskSequence(DiagnosticPhrases.begin(node));
+        int factTasks = draft.tasks().size() - written.tasks().size();
+        tasks.add(draft.tasks().subList(0, factTasks), sequence);
+        Optional<List<TaskSequence.Handler>> ofRoles = draft.hasRoles()
+                ? addRoles(
+                        new AnsibleFrontEnd.NativePlay(
+                                node,
+                                draft.directory(),
+                                inventory,
+                                hosts,
+                                names,
+                                strategy,
+                                tags,
+                                reader.importConditions(),
+                                handlers.stream()
+                                        .flatMap(h -> h.name().stream())
+                                        .collect(Collectors.toSet())),
+                        sequence)
+                : Optional.of(List.of());
+        tasks.add(written.tasks(), sequence);
+        TaskSequence.Built built = tasks.finish(sequence, handlers, ofRoles, draft.hasRoles());
+        List<Task> guard = tasks.readGuard(draft.guard());
+        tasks.collectNames(known);
         known.variables().addAll(new NameUseCheck(names, definitions, setByTasks, hosts, problems).check(nameUses));
         if (variables.lacksFile()) {
             // Suppress follow-up errors for variables that the unreadable file may define.
@@ -198,9 +213,24 @@ final class PlayReader {
                                 .orElse(false),
                         node.entry("if_stopped").flatMap(e -> words.text(e.value())),
                         reader.importConditions(),
-                        tasks,
-                        Map.of(),
+                        built.tasks(),
+                        built.listeners(),
                         DiagnosticPhrases.begin(node)));
+    }
+
+    /** Adds the tasks of the play's roles. Returns their handlers, or empty if a role has errors. */
+    private Optional<List<TaskSequence.Handler>> addRoles(AnsibleFrontEnd.NativePlay play, TaskSequence sequence) {
+        // The handlers report their own errors later, so the front end must keep the shared collector.
+        long before = errorCount();
+        List<TaskSequence.Handler> handlers =
+                ansible.get().addRoles(play, sequence, request, known.tags()::add, problems);
+        return errorCount() == before ? Optional.of(handlers) : Optional.empty();
+    }
+
+    private long errorCount() {
+        return problems.sorted().stream()
+                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                .count();
     }
 
     /** Prepends a {@code facts} task if the play has {@code gather_facts: true}. */
@@ -212,23 +242,19 @@ final class PlayReader {
             return draft;
         }
         List<TaskDraft> tasks = new ArrayList<>();
-        tasks.add(new TaskDraft(
-                AnsibleKeywordHints.gatherFacts(gather.get().key().span()), draft.directory(), List.of()));
+        SourceSpan place = gather.get().key().span();
+        // As in Ansible, facts are gathered whichever tags are selected.
+        YamlNode.Mapping facts =
+                new YamlNode.Mapping(List.of(entry("facts", "", place), entry("tags", "always", place)), place);
+        tasks.add(new TaskDraft(facts, draft.directory(), List.of()));
         tasks.addAll(draft.tasks());
-        return new PlayDraft(draft.node(), draft.directory(), draft.imports(), tasks, draft.guard());
+        return new PlayDraft(draft.node(), draft.directory(), draft.imports(), tasks, draft.handlers(), draft.guard());
     }
 
-    /** Rejects a guard task that has retries, because waiting would make the guard's result stale. */
-    private void checkGuard(Task task) {
-        if (task.retry().isPresent()) {
-            problems.add(Diagnostic.error(PlaybookErrorCode.STRATEGY, "a `guard` task cannot be retried", task.span())
-                    .help("remove `until`: a guard checks the current state"));
-        }
-    }
-
-    private void collectNames(Task task) {
-        known.tags().addAll(task.tags());
-        task.module().arguments().stream().flatMap(a -> a.variable().stream()).forEach(known.variables()::add);
+    private static YamlNode.Entry entry(String name, String value, SourceSpan place) {
+        return new YamlNode.Entry(
+                new YamlNode.Scalar(name, YamlNode.Style.PLAIN, false, place),
+                new YamlNode.Scalar(value, YamlNode.Style.PLAIN, false, place));
     }
 
     private Inventory withPlaybookVars(Inventory inventory, Path directory) {
@@ -238,12 +264,18 @@ final class PlayReader {
     private void words(YamlNode.Mapping play) {
         for (YamlNode.Entry entry : play.entries()) {
             String word = entry.key().text();
-            if (KEYWORDS.contains(word) || AnsibleKeywordHints.isRedundant(entry)) {
+            if (KEYWORDS.contains(word) || AnsibleKeywords.isRedundant(entry)) {
                 continue;
             }
-            Optional<String> instead = AnsibleKeywordHints.insteadOfPlayWord(word);
-            if (instead.isPresent()) {
-                withoutVariables.ansible(PlaybookErrorCode.ANSIBLE_PLAY_WORD, "plays", entry.key(), instead.get());
+            Optional<Diagnostic> ansibleOnly = AnsibleKeywords.onPlay(entry.key());
+            if (ansibleOnly.isPresent()) {
+                problems.add(ansibleOnly.get());
+            } else if (TaskKeywords.ALL.contains(word)) {
+                problems.add(Diagnostic.error(
+                                PlaybookErrorCode.UNKNOWN_PLAY_WORD,
+                                "`" + word + "` is not a keyword of a play",
+                                entry.key().span())
+                        .help("use it under `tasks`"));
             } else {
                 withoutVariables.unknown(PlaybookErrorCode.UNKNOWN_PLAY_WORD, "a play", entry.key(), KEYWORDS);
             }
@@ -300,14 +332,14 @@ final class PlayReader {
      * Rejects {@code become_user} without {@code become}. Ansible silently ignores {@code become_user} in that case
      * and runs the task as the wrong user.
      */
-    private void becomeUserAlone(YamlNode.Mapping play, NameScope scope) {
-        Optional<YamlNode.Entry> user = play.entry("become_user");
-        boolean never = play.entry("become").isEmpty()
+    private void becomeUserAlone(PlayDraft play, NameScope scope) {
+        Optional<YamlNode.Entry> user = play.node().entry("become_user");
+        boolean never = play.node().entry("become").isEmpty()
                 && scope.find("ansible_become").isEmpty()
-                && !(play.entry("tasks").map(YamlNode.Entry::value).orElse(null) instanceof YamlNode.Sequence tasks
-                        && tasks.items().stream()
-                                .anyMatch(t -> t instanceof YamlNode.Mapping m
-                                        && m.entry("become").isPresent()));
+                && !play.hasRoles()
+                && play.allTasks()
+                        .flatMap(task -> task.path().stream())
+                        .noneMatch(element -> element.entry("become").isPresent());
         if (user.isPresent() && never) {
             problems.add(Diagnostic.error(
                             PlaybookErrorCode.BECOME_USER_ALONE,
@@ -326,6 +358,7 @@ final class PlayReader {
 
     private void noTasks(YamlNode.Mapping play, PlayDraft draft) {
         if (draft.tasks().isEmpty()
+                && !draft.hasRoles()
                 && play.entry("tasks")
                         .filter(e -> !DiagnosticPhrases.isNothing(e.value()))
                         .isEmpty()) {

@@ -1,8 +1,13 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Unvalidated plays and tasks, with includes expanded. */
 final class PlaybookDraft {
@@ -20,22 +25,79 @@ final class PlaybookDraft {
             Path directory,
             List<YamlNode.Mapping> imports,
             List<TaskDraft> tasks,
+            List<HandlerDraft> handlers,
             List<TaskDraft> guard) {
         PlayDraft {
             imports = List.copyOf(imports);
             tasks = List.copyOf(tasks);
+            handlers = List.copyOf(handlers);
             guard = List.copyOf(guard);
+        }
+
+        boolean hasRoles() {
+            return node.entry("roles")
+                    .map(YamlNode.Entry::value)
+                    .filter(roles -> roles instanceof YamlNode.Sequence list
+                            ? !list.items().isEmpty()
+                            : !DiagnosticPhrases.isNothing(roles))
+                    .isPresent();
+        }
+
+        /** Returns the tasks, followed by those of the handlers and of the guard. */
+        Stream<TaskDraft> allTasks() {
+            return Stream.of(tasks.stream(), handlers.stream().flatMap(h -> h.tasks().stream()), guard.stream())
+                    .flatMap(section -> section);
         }
     }
 
     /**
      * An unvalidated task.
      *
-     * @param includes the enclosing {@code include_tasks} elements, outermost first
+     * @param includes the enclosing blocks, includes and imports, outermost first
      */
     record TaskDraft(YamlNode.Mapping node, Path directory, List<YamlNode.Mapping> includes) {
         TaskDraft {
             includes = List.copyOf(includes);
+        }
+
+        /** Returns the enclosing elements, outermost first, and then the task itself. */
+        List<YamlNode.Mapping> path() {
+            return Stream.concat(includes.stream(), Stream.of(node)).toList();
+        }
+
+        Optional<YamlNode.Entry> meta() {
+            return node.entries().stream()
+                    .filter(entry -> Modules.plainName(entry.key().text()).equals("meta"))
+                    .findFirst();
+        }
+    }
+
+    /**
+     * An unvalidated handler.
+     *
+     * @param node the element with its {@code name} and {@code listen}: its only task, or an {@code include_tasks}
+     */
+    record HandlerDraft(YamlNode.Mapping node, List<TaskDraft> tasks) {
+        HandlerDraft {
+            tasks = List.copyOf(tasks);
+        }
+
+        /** Groups the tasks under {@code handlers}. As in Ansible, an {@code include_tasks} is one handler. */
+        static List<HandlerDraft> group(List<TaskDraft> tasks) {
+            List<HandlerDraft> handlers = new ArrayList<>();
+            for (TaskDraft task : tasks) {
+                YamlNode.Mapping node = task.includes().stream()
+                        .filter(IncludeResolver::isEvaluatedOnce)
+                        .findFirst()
+                        .orElse(task.node());
+                List<TaskDraft> own = new ArrayList<>();
+                if (!handlers.isEmpty() && handlers.getLast().node().equals(node)) {
+                    own.addAll(handlers.removeLast().tasks());
+                }
+                own.add(task);
+                handlers.add(new HandlerDraft(node, own));
+            }
+            return handlers;
         }
     }
 }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlaybookReader {
     private final PlaybookContext request;
+    private final String ansibleRemedy;
     private final DiagnosticCollector problems;
     private @Nullable AnsibleFrontEnd ansible;
 
@@ -36,6 +37,12 @@ public final class PlaybookReader {
      * @param problems collects the diagnostics for all files
      */
     public PlaybookReader(PlaybookContext request, DiagnosticCollector problems) {
+        this(request, "pass `--ansible`", problems);
+    }
+
+    /** @param ansibleRemedy the help for a playbook that turns out to be Ansible's */
+    public PlaybookReader(PlaybookContext request, String ansibleRemedy, DiagnosticCollector problems) {
+        this.ansibleRemedy = ansibleRemedy;
         this.request = request;
         this.problems = problems;
     }
@@ -57,27 +64,35 @@ public final class PlaybookReader {
         if (request.ansible().enabled()) {
             Set<String> tags = new HashSet<>();
             Playbook playbook = ansible().read(source, file, request, tags::add, problems);
-            checkTags(tags);
+            checkTags(tags, problems);
             return playbook;
         }
+        return readNative(source, file);
+    }
+
+    private Playbook readNative(SourceText source, Path file) {
+        DiagnosticCollector found = new DiagnosticCollector();
         PlaybookFileLoader files = new PlaybookFileLoader();
-        PlaybookFileLoader.Opened opened = files.first(source, file, problems);
-        List<PlayDraft> drafts = new IncludeResolver(files, problems).plays(opened);
+        PlaybookFileLoader.Opened opened = files.first(source, file, found);
+        List<PlayDraft> drafts = new IncludeResolver(files, found).plays(opened);
         List<Play> plays = new ArrayList<>();
         KnownTagsAndVariables known = new KnownTagsAndVariables();
-        PlayReader reader = new PlayReader(request, known, problems);
+        PlayReader reader = new PlayReader(request, known, this::ansible, found);
         for (PlayDraft draft : drafts) {
             reader.read(draft).ifPresent(plays::add);
         }
         if (plays.isEmpty()) {
-            reader.leftOut().stream().limit(1).forEach(problems::add);
+            reader.leftOut().stream().limit(1).forEach(found::add);
         }
-        if (opened.root().isPresent() && drafts.isEmpty() && !problems.hasErrors()) {
-            problems.add(Diagnostic.warning(
+        if (opened.root().isPresent() && drafts.isEmpty() && !found.hasErrors()) {
+            found.add(Diagnostic.warning(
                     PlaybookErrorCode.NOTHING_TO_DO, "this playbook has no plays", source.span(0, 0)));
         }
-        checkTags(known.tags());
-        checkExtra(known.variables());
+        checkTags(known.tags(), found);
+        checkExtra(known.variables(), found);
+        new AnsiblePlaybookDetector(drafts, request.modules())
+                .summarize(found.sorted(), source.name(), ansibleRemedy)
+                .forEach(problems::add);
         return new Playbook(source.name(), plays);
     }
 
@@ -92,12 +107,12 @@ public final class PlaybookReader {
      * Warns about likely typos in {@code -e}, which would leave the intended variable unchanged.
      * Other unused variables are accepted because they may be meant for another playbook.
      */
-    private void checkExtra(Set<String> known) {
+    private void checkExtra(Set<String> known, DiagnosticCollector found) {
         for (InventoryVariable variable : request.extra()) {
             boolean typed = variable.span().source().name().equals(ExtraVariables.COMMAND_LINE);
             if (typed && !known.contains(variable.name()) && !ConnectionSettings.VARIABLES.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
-                        .ifPresent(guess -> problems.add(Diagnostic.warning(
+                        .ifPresent(guess -> found.add(Diagnostic.warning(
                                         PlaybookErrorCode.UNUSED_EXTRA,
                                         "unused variable `" + variable.name() + "`",
                                         variable.span())
@@ -107,7 +122,7 @@ public final class PlaybookReader {
     }
 
     /** Warns about tags that match no task, which is rarely intended. */
-    private void checkTags(Set<String> known) {
+    private void checkTags(Set<String> known, DiagnosticCollector found) {
         Set<String> asked = new LinkedHashSet<>(request.tags().only());
         asked.addAll(request.tags().skip());
         for (String tag : asked) {
@@ -121,7 +136,7 @@ public final class PlaybookReader {
                         List.of(),
                         List.of(),
                         List.of());
-                problems.add(DidYouMean.question(tag, known)
+                found.add(DidYouMean.question(tag, known)
                         .map(unknown::help)
                         .orElse(
                                 known.isEmpty()

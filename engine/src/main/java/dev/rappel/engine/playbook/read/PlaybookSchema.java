@@ -25,6 +25,7 @@ public final class PlaybookSchema {
     private static final List<String> FLAG = List.of("boolean", "string");
     private static final List<String> NUMBER = List.of("number", "string");
     private static final List<String> MAPPING = List.of("object", "null");
+    private static final List<String> LIST = List.of("array", "null");
     private static final List<String> TEXTS = List.of("array", "string", "number");
 
     /** A keyword's JSON types (empty for any) and description. */
@@ -52,7 +53,9 @@ public final class PlaybookSchema {
             Map.entry(
                     "if_stopped",
                     new Keyword(TEXT, "Instructions shown to the operator if the run stops in this play.")),
-            Map.entry("tasks", new Keyword(List.of("array", "null"), "The tasks, in order.")));
+            Map.entry("roles", new Keyword(LIST, "Ansible roles, which run before the tasks.")),
+            Map.entry("tasks", new Keyword(LIST, "The tasks, in order.")),
+            Map.entry("handlers", new Keyword(LIST, "Tasks that run at the end of the play if they were notified.")));
 
     static final Map<String, Keyword> TASK = Map.ofEntries(
             Map.entry("name", new Keyword(TEXT, "The title of the task.")),
@@ -77,6 +80,10 @@ public final class PlaybookSchema {
             Map.entry("become_user", BECOME_USER),
             Map.entry("vars", new Keyword(MAPPING, "Variables of this task.")),
             Map.entry("tags", TAGS),
+            Map.entry("notify", new Keyword(TEXTS, "The handlers to run if the task reports a change.")),
+            Map.entry("listen", new Keyword(TEXTS, "Further names that notify this handler.")),
+            Map.entry("meta", new Keyword(TEXT, "`flush_handlers` runs the notified handlers now.")),
+            Map.entry("block", new Keyword(LIST, "Tasks that inherit the keywords next to `block`.")),
             Map.entry("include_tasks", new Keyword(TEXT, "A task file to include; `when` is evaluated once.")),
             Map.entry("import_tasks", new Keyword(TEXT, "A task file to import; `when` is evaluated for each task.")));
 
@@ -100,10 +107,13 @@ public final class PlaybookSchema {
                 .put("description", "A playbook whose plays are inserted here.");
         ObjectNode play = words(PlayReader.KEYWORDS, PLAY);
         play.putArray("required").add("hosts");
-        ((ObjectNode) play.at("/properties/tasks")).putObject("items").put("$ref", "#/definitions/task");
+        listsTasks(play, "tasks");
+        listsTasks(play, "handlers");
         definitions.set("play", play);
         ObjectNode task = words(TaskKeywords.ALL, TASK);
+        listsTasks(task, "block");
         ObjectNode properties = (ObjectNode) task.get("properties");
+        ((ObjectNode) properties.get("meta")).putArray("enum").add("flush_handlers");
         ObjectNode ansible = task.putObject("patternProperties");
         for (ModuleSpec<?> module : modules.all()) {
             properties.set(module.name(), module(module));
@@ -112,6 +122,10 @@ public final class PlaybookSchema {
         types(ansible.putObject("^(args|environment)$"), List.of("object", "string"));
         definitions.set("task", task);
         return schema;
+    }
+
+    private static void listsTasks(ObjectNode owner, String keyword) {
+        ((ObjectNode) owner.at("/properties/" + keyword)).putObject("items").put("$ref", "#/definitions/task");
     }
 
     private static ObjectNode words(List<String> words, Map<String, Keyword> keywords) {

@@ -7,7 +7,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.check.AnsibleArguments;
-import dev.rappel.engine.playbook.check.AnsibleKeywordHints;
+import dev.rappel.engine.playbook.check.AnsibleKeywords;
 import dev.rappel.engine.playbook.check.NameUses;
 import dev.rappel.engine.playbook.check.UnguardedCommandCheck;
 import dev.rappel.engine.playbook.check.UnknownDelegateDiagnostic;
@@ -124,7 +124,7 @@ final class TaskReader {
                     parts.around().become(),
                     playNames.scopeWith(parts.layers()),
                     ResultRules.NATIVE,
-                    List.of(),
+                    parts.notified(),
                     OptionalInt.empty(),
                     parts.around().tags(),
                     module.entry().key().span());
@@ -157,16 +157,15 @@ final class TaskReader {
             SequencedMap<String, TemplatedValue> arguments,
             Optional<TemplatedValue> name,
             Optional<TemplatedValue> delegate,
-            Optional<RetrySettings> retry) {}
+            Optional<RetrySettings> retry,
+            List<TemplatedValue> notified) {}
 
     /** Validates all parts of a task, even if its module is unknown. */
     private Parts parts(TaskDraft draft, Given given, BecomeSettings play, Set<String> playTags, int number) {
         YamlNode.Mapping node = draft.node();
         Inherited around = around(draft, play, playTags);
         becomeUserAlone(draft, play);
-        List<YamlNode.Mapping> ancestors = new ArrayList<>(draft.includes());
-        ancestors.add(node);
-        TaskVariablesReader.Found found = localNames.on(ancestors, number);
+        TaskVariablesReader.Found found = localNames.on(draft.path(), number);
         List<VariableLayers.Layer> layers = found.layers();
         List<NameScope.Declared> local = new ArrayList<>(found.names());
         NameScope scope = localNames.scope(local);
@@ -201,7 +200,37 @@ final class TaskReader {
         TemplatedValueReader after =
                 new TemplatedValueReader(localNames.scope(ownResult(node, given, local)), problems);
         Optional<RetrySettings> retry = retry(node, after, new NameUses.From(number + 1, guards, layers));
-        return new Parts(around, layers, loop, conditionalIncludes, when, arguments, name, delegate, retry);
+        List<TemplatedValue> notified = KeywordValueReader.elements(node, "notify").stream()
+                .flatMap(topic -> topic(topic, inputs).stream())
+                .toList();
+        notified.forEach(topic -> nameUses.use(topic, from));
+        return new Parts(around, layers, loop, conditionalIncludes, when, arguments, name, delegate, retry, notified);
+    }
+
+    /** Reads one element of {@code notify}. A template may also yield a list of names. */
+    private static Optional<TemplatedValue> topic(YamlNode node, TemplatedValueReader inputs) {
+        return node instanceof YamlNode.Scalar && TemplatedValueReader.holdsTemplate(node)
+                ? inputs.any(node)
+                : inputs.read(node, ValueType.Simple.TEXT);
+    }
+
+    /**
+     * A {@code meta: flush_handlers} task.
+     *
+     * @param conditions its own conditions and those of the enclosing elements
+     */
+    record Flush(List<ConditionalInclude> conditions, Set<String> tags) {}
+
+    /** Reads a {@code meta} task, whose keywords {@link HandlerReader} checks. */
+    Flush readFlush(TaskDraft draft, BecomeSettings play, Set<String> playTags, int number) {
+        Parts parts = parts(draft, new Given(List.of(), List.of(), List.of()), play, playTags, number);
+        List<ConditionalInclude> conditions = new ArrayList<>(parts.includes());
+        if (!parts.when().isEmpty()) {
+            String id = "flush " + number + " "
+                    + DiagnosticPhrases.begin(draft.node()).at();
+            conditions.add(new ConditionalInclude(id, parts.when(), playNames.scopeWith(parts.layers())));
+        }
+        return new Flush(conditions, parts.around().tags());
     }
 
     /**
@@ -258,14 +287,16 @@ final class TaskReader {
         BecomeSettings become = play;
         Set<String> tags = new LinkedHashSet<>(playTags);
         List<YamlNode> when = new ArrayList<>();
-        List<YamlNode.Mapping> nodes = new ArrayList<>(draft.includes());
-        nodes.add(draft.node());
-        for (YamlNode.Mapping node : nodes) {
+        List<YamlNode> ofBlocks = new ArrayList<>();
+        for (YamlNode.Mapping node : draft.path()) {
             become = become(node, playScope, words, problems).within(become);
             node.entry("tags").ifPresent(e -> tags.addAll(words.tags(e.value())));
             node.entry("when").ifPresent(e -> when.add(e.value()));
-            if (IncludeResolver.isEvaluatedOnce(node)) {
-                when.clear();
+            if (Blocks.isBlock(node)) {
+                node.entry("when").ifPresent(e -> ofBlocks.add(e.value()));
+            } else if (IncludeResolver.isEvaluatedOnce(node)) {
+                // As in Ansible, a block's condition is also evaluated before each included task.
+                when.retainAll(ofBlocks);
             }
         }
         when.addAll(0, importConditions);
@@ -294,7 +325,7 @@ final class TaskReader {
         boolean hasUnknownKey = false;
         for (YamlNode.Entry entry : task.entries()) {
             String word = Modules.plainName(entry.key().text());
-            if (TaskKeywords.ALL.contains(word) || AnsibleKeywordHints.isRedundant(entry)) {
+            if (TaskKeywords.ALL.contains(word) || AnsibleKeywords.isRedundant(entry)) {
                 continue;
             }
             Optional<ModuleSpec<?>> module = modules.find(word);
@@ -307,8 +338,11 @@ final class TaskReader {
                 continue;
             }
             hasUnknownKey = true;
-            unknown(entry, word);
-            if (AnsibleKeywordHints.insteadOfTaskWord(word).isEmpty()) {
+            Optional<Diagnostic> keyword = AnsibleKeywords.onTask(entry.key());
+            if (keyword.isPresent()) {
+                problems.add(keyword.get());
+            } else {
+                unknown(entry, word);
                 unknown.add(entry);
             }
         }
@@ -334,18 +368,18 @@ final class TaskReader {
 
     private void unknown(YamlNode.Entry entry, String word) {
         YamlNode.Scalar key = entry.key();
-        Optional<String> instead = AnsibleKeywordHints.insteadOfTaskWord(word);
-        if (instead.isPresent()) {
-            words.ansible(PlaybookErrorCode.ANSIBLE_TASK_WORD, "tasks", key, instead.get());
+        if (PlayReader.KEYWORDS.contains(word)) {
+            problems.add(Diagnostic.error(
+                            PlaybookErrorCode.UNKNOWN_TASK_WORD, "`" + key + "` is not a task keyword", key.span())
+                    .help("set it on the play"));
             return;
         }
-        Optional<String> other = AnsibleKeywordHints.insteadOfModule(word);
-        if (other.isPresent()) {
+        if (modules.findAnsible(key.text()).isPresent()) {
             problems.add(Diagnostic.error(
                             ModuleUseErrorCode.ANSIBLE_MODULE,
-                            "`" + key + "` is an Ansible module that Rappel does not support",
+                            "`" + key + "` is not available in native playbooks",
                             key.span())
-                    .help(other.get()));
+                    .help("move the task to a role, and list the role under `roles`"));
             return;
         }
         boolean isModule = DidYouMean.closest(word, TaskKeywords.ALL).isEmpty()

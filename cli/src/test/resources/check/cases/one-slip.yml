@@ -1,0 +1,5 @@
+- hosts: app
+  tasks:
+    - command: id
+      when: not (port == 80)
+    - debug: {msg: "{{versoin}}"}
