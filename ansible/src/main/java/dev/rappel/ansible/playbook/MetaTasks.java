@@ -33,6 +33,9 @@ final class MetaTasks {
     void expand(Invocation task) throws Refusal {
         YamlNode node = task.required("free_form");
         String name = expander.statics().text(node, task.place().variables());
+        if (name.startsWith("end_") && task.place().output().isHandler()) {
+            throw Refusal.unsupported("`meta: " + name + "` in a handler", node.span());
+        }
         switch (name) {
             case "noop", "clear_host_errors" -> {} // A run does not continue after a host has failed.
             case "flush_handlers" -> flush(task);

@@ -93,6 +93,16 @@ final class RefusalsTest {
     }
 
     @Test
+    void a_handler_cannot_end_the_play() throws Exception {
+        Path site = play("""
+            {command: "true", notify: it}
+              handlers:
+                - {name: it, meta: end_host}""");
+
+        assertRefused(site, "`meta: end_host` in a handler", "site.yml:7");
+    }
+
+    @Test
     void an_unknown_module_in_a_file_that_may_be_included_is_refused() throws Exception {
         write("for_x.yml", "- frobnicate: {}\n");
 
