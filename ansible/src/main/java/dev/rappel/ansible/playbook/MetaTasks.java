@@ -13,7 +13,6 @@ import dev.rappel.engine.value.YamlNode;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,7 +22,7 @@ final class MetaTasks {
     private final boolean rolls;
     private final List<String> hostExits = new ArrayList<>();
     private final List<ConditionalInclude> playExits = new ArrayList<>();
-    private final Map<RoleUse, List<ConditionalInclude>> roleExits = new IdentityHashMap<>();
+    private final IdentityHashMap<RoleUse, List<ConditionalInclude>> roleExits = new IdentityHashMap<>();
 
     MetaTasks(TaskExpander expander, boolean rolls) {
         this.expander = expander;

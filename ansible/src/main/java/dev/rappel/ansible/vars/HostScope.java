@@ -38,7 +38,7 @@ public final class HostScope implements NameBindings {
     private final NameBindings learned;
     private final Shared shared;
     private final Map<String, Binding> variables = new HashMap<>();
-    private final Map<Evaluable, Binding> elements = new IdentityHashMap<>();
+    private final IdentityHashMap<Evaluable, Binding> elements = new IdentityHashMap<>();
     private final Set<JinjaTemplate> inProgress = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** The state that a scope shares with those derived from it. */
