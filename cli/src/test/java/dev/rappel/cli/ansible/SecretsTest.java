@@ -27,13 +27,17 @@ final class SecretsTest {
                 .text());
         LocalRuns.Outcome run = LocalRuns.playbook(home, "run", site, password, "-v", "-y", "-e", "out=" + out);
         texts.add(run.text());
-        texts.add(LocalRuns.rappel(home, "report").expect(0).text());
+        texts.add(LocalRuns.rappel(
+                        home, "report", "--out", home.resolve("report.html").toString())
+                .expect(0)
+                .text());
         try (Stream<Path> files = Files.walk(home)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 texts.add(Files.readString(file));
             }
         }
 
+        assertThat(home.resolve("report.html")).content().contains("no_log");
         assertThat(run.text()).contains("hidden by `no_log`");
         assertThat(Files.readString(out.resolve("log")))
                 .contains("hush-account", "hush-argument hush-environment", "hush-output", "hush-item-2")
