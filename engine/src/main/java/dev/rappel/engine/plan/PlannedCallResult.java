@@ -31,7 +31,7 @@ record PlannedCallResult(
         Optional<Map<String, Value>> facts,
         Optional<Boolean> changed,
         boolean printsMessage) {
-    private static final String EARLIER = "earlier tasks";
+    static final String EARLIER = "earlier tasks";
 
     /** A call whose outcome cannot be known yet. */
     static PlannedCallResult later(String because) {

@@ -5,14 +5,17 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -46,6 +49,7 @@ public final class Planner {
 
     private final DisruptionPlanner disruptions;
     private final PredictedValues predicted;
+    private final LocalWrites localWrites;
 
     /** The calls of the current play that interrupt or start something, by host. */
     private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls = new ConcurrentHashMap<>();
@@ -69,6 +73,7 @@ public final class Planner {
         this.inventory = inventory;
         this.calls = calls;
         this.hosts = hosts;
+        this.localWrites = new LocalWrites(hosts);
         this.ordering = ordering;
         this.forks = forks;
         this.parallel = new Parallel(forks);
@@ -183,6 +188,7 @@ public final class Planner {
         hostIterations.forEach(host -> host.acts()
                 .forEach((on, acts) ->
                         planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
+        localWrites.finishTask();
         List<List<PlannedCallResult>> iterations =
                 hostIterations.stream().map(HostIterations::iterations).toList();
         List<TaskPlan.HostPlan> hostPlans = new ArrayList<>();
@@ -211,7 +217,7 @@ public final class Planner {
                 hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::isUnpredictable);
         return new TaskPlan(
                 number,
-                title(play, task, executors),
+                title(task, executors),
                 task.module().name(),
                 task.span().at(),
                 FollowUps.followedBy(plays, number),
@@ -260,7 +266,7 @@ public final class Planner {
                 .toList();
     }
 
-    private String title(Play play, Task task, List<String> hosts) {
+    private String title(Task task, List<String> hosts) {
         List<String> titles = hosts.stream()
                 .flatMap(h -> inventory.host(h).stream())
                 .map(h -> CallResolver.title(task, task.scope().bindings(h, values.bindings(h.name()))))
@@ -299,6 +305,8 @@ public final class Planner {
             CallResolution resolved = iteration.prepare(learned);
             TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(learned));
             PlannedCallResult call = switch (resolved) {
+                case CallResolution.Ready<?, ?> ready
+                when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready ->
                     ready(ready, evaluation, partitions, prefetched, afterChanges, all.acts());
                 case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
@@ -323,10 +331,28 @@ public final class Planner {
                         .computeIfAbsent(name, _ -> new ArrayList<>())
                         .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
             }
+            recordLocalWrites(evaluation, resolved, call.outcome());
             recordResult(task, name, call);
             all.iterations().add(call);
         }
         return all;
+    }
+
+    private void recordLocalWrites(TaskEvaluation evaluation, CallResolution call, PlannedOutcome outcome) {
+        Task task = evaluation.task();
+        if (call instanceof CallResolution.Ready<?, ?> ready) {
+            localWrites.add(ready, outcome);
+        } else if (outcome instanceof PlannedOutcome.Later && mayChangeHost(task, call)) {
+            if (calls.modules().module(task.module()) instanceof LocalFileWriter<?, ?>) {
+                localWrites.addUnknown(Optional.empty());
+            } else if (task.delegateTo().isEmpty()) {
+                localWrites.addUnknown(Optional.of(evaluation.host().name()));
+            } else if (TemplatedValueEvaluator.evaluate(task.delegateTo().get(), evaluation.names())
+                            instanceof EvaluationResult.Known(Value.Text(String delegate))
+                    && inventory.host(delegate).isPresent()) {
+                localWrites.addUnknown(Optional.of(delegate));
+            }
+        }
     }
 
     private boolean mayChangeHost(Task task, CallResolution call) {

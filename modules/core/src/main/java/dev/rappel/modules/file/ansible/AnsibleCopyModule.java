@@ -1,6 +1,7 @@
 package dev.rappel.modules.file.ansible;
 
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -15,7 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Ansible's {@code copy}. */
-public final class AnsibleCopyModule extends PathModule<AnsibleCopyArguments, CopyOperation> {
+public final class AnsibleCopyModule extends PathModule<AnsibleCopyArguments, CopyOperation>
+        implements LocalFileReader<AnsibleCopyArguments, PathModule.State<CopyOperation>> {
     public static final ModuleSpec<AnsibleCopyArguments> SPEC = ModuleSpec.of(
             "ansible.builtin.copy",
             AnsibleCopyArguments.class,
@@ -35,6 +37,11 @@ public final class AnsibleCopyModule extends PathModule<AnsibleCopyArguments, Co
     @Override
     FileAttributes attributes(AnsibleCopyArguments args) {
         return args.destination().attributes();
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<AnsibleCopyArguments> call) {
+        return call.args().src().filter(_ -> !call.args().remoteSrc()).map(Path::of);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rappel.modules.file.ansible;
 
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -11,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Ansible's {@code template}. It receives the rendered text and installs it like {@code copy}. */
-public final class AnsibleTemplateModule extends PathModule<AnsibleTemplateArguments, CopyOperation> {
+public final class AnsibleTemplateModule extends PathModule<AnsibleTemplateArguments, CopyOperation>
+        implements LocalFileReader<AnsibleTemplateArguments, PathModule.State<CopyOperation>> {
     public static final ModuleSpec<AnsibleTemplateArguments> SPEC = ModuleSpec.of(
             "ansible.builtin.template",
             AnsibleTemplateArguments.class,
@@ -28,6 +30,17 @@ public final class AnsibleTemplateModule extends PathModule<AnsibleTemplateArgum
     @Override
     FileAttributes attributes(AnsibleTemplateArguments args) {
         return args.destination().attributes();
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<AnsibleTemplateArguments> call) {
+        return Optional.of(Path.of(call.args().src()));
+    }
+
+    /** Templates are rarely generated, and a local command must not hide the diff of every configuration file. */
+    @Override
+    public boolean readsGeneratedFiles() {
+        return false;
     }
 
     @Override

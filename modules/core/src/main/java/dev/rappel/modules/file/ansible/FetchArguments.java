@@ -48,16 +48,26 @@ public record FetchArguments(
         }
     }
 
+    /** Returns {@code dest} as an absolute path; empty if it is relative and there is no playbook directory. */
+    private Optional<Path> base() {
+        Path path = Path.of(dest.startsWith("~") ? System.getProperty("user.home") + dest.substring(1) : dest);
+        return (path.isAbsolute()
+                        ? Optional.of(path)
+                        : playbookDir.map(directory -> Path.of(directory).resolve(path)))
+                .map(Path::normalize);
+    }
+
+    /** Returns the local file or a directory that contains it, as far as that is known without the host. */
+    Optional<Path> localScope() {
+        String name = src.substring(src.lastIndexOf('/') + 1);
+        String below = flat ? dest.endsWith("/") && !name.contains("$") ? name : "" : inventoryHostname.orElse("");
+        return base().map(base -> base.resolve(below));
+    }
+
     /** Returns the local file. The source cannot lead out of {@code dest}. */
     Path localFile(ExpandedPath source, String host) throws Failure {
-        Path base = Path.of(dest.startsWith("~") ? System.getProperty("user.home") + dest.substring(1) : dest);
-        if (!base.isAbsolute()) {
-            String directory =
-                    playbookDir.orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "`dest` is a relative path")
-                            .help("use an absolute path"));
-            base = Path.of(directory).resolve(base);
-        }
-        base = base.normalize();
+        Path base = base().orElseThrow(() ->
+                Failure.of(Failure.Kind.REFUSED, "`dest` is a relative path").help("use an absolute path"));
         String relative =
                 flat ? dest.endsWith("/") ? source.name() : "" : inventoryHostname.orElse(host) + "/" + source.text();
         Path file = Path.of(base.toString(), relative).normalize();

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Copies a file from a host to this machine. */
-public final class FetchModule implements Module<FetchArguments, FetchModule.State> {
+public final class FetchModule implements LocalFileWriter<FetchArguments, FetchModule.State> {
     public static final ModuleSpec<FetchArguments> SPEC = ModuleSpec.of("fetch", FetchArguments.class, """
         Copies a file from the host to the machine that runs Rappel. The local file is replaced \
         atomically if it differs. It is not restored by a rollback.\
@@ -59,6 +59,11 @@ public final class FetchModule implements Module<FetchArguments, FetchModule.Sta
     @Override
     public ModuleSpec<FetchArguments> spec() {
         return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localOutput(ModuleCall<FetchArguments> call) {
+        return call.args().localScope();
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -26,6 +26,7 @@ import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathChangeSteps;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +37,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Extracts an archive as Ansible does, with the safety checks and the rollback of {@link UnarchiveModule}. */
-public final class AnsibleUnarchiveModule implements Module<AnsibleUnarchiveArguments, AnsibleUnarchiveModule.State> {
+public final class AnsibleUnarchiveModule
+        implements LocalFileReader<AnsibleUnarchiveArguments, AnsibleUnarchiveModule.State> {
     public static final ModuleSpec<AnsibleUnarchiveArguments> SPEC =
             ModuleSpec.of("ansible.builtin.unarchive", AnsibleUnarchiveArguments.class, """
                 Extracts an archive on the host if any entry is missing or differs, and applies `owner`, `group` and \
@@ -85,6 +87,13 @@ public final class AnsibleUnarchiveModule implements Module<AnsibleUnarchiveArgu
     @Override
     public ModuleSpec<AnsibleUnarchiveArguments> spec() {
         return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<AnsibleUnarchiveArguments> call) {
+        return call.args().remoteSrc()
+                ? Optional.empty()
+                : Optional.of(Path.of(call.args().src()));
     }
 
     @Override
