@@ -16,6 +16,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.PlannedAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +150,9 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
         String name = call.args().name();
         Act act = Act.quiet(kind, "group " + name, what, step)
                 .withEffects(kind == Act.Kind.REMOVE ? List.of() : List.of(new GroupCreated(name)));
+        if (kind == Act.Kind.CREATE) {
+            act = act.withAddedEffects(List.of(new PlannedAccount(PlannedAccount.Kind.GROUP, name, then.gid())));
+        }
         return new Change.Some<>(
                 List.of(act), then, then.gid().isEmpty() && kind == Act.Kind.CREATE ? Set.of("gid") : Set.of());
     }

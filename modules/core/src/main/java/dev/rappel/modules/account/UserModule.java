@@ -16,6 +16,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.PlannedAccount;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -286,7 +287,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         }
         if (!steps.isEmpty()) {
             Act.Kind kind = now.isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE;
-            acts.add(act(kind, args, String.join("\n", options.texts), steps));
+            acts.add(act(kind, args, String.join("\n", options.texts), steps)
+                    .withEffects(now.isEmpty() ? createdAccounts(state, args) : List.of()));
         }
         String home = home(state, args);
         String ownership = args.name() + ":" + primaryGroup(state, args);
@@ -308,6 +310,13 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         }
         acts.addAll(extras.acts());
         return acts;
+    }
+
+    private static List<PlannedAccount> createdAccounts(User state, UserArguments args) {
+        PlannedAccount user = new PlannedAccount(PlannedAccount.Kind.USER, args.name(), args.uid());
+        return args.group().isEmpty() && state.sharedGroup().isEmpty()
+                ? List.of(user, new PlannedAccount(PlannedAccount.Kind.GROUP, args.name(), Optional.empty()))
+                : List.of(user);
     }
 
     /** The user's primary group once the task is done. */

@@ -20,6 +20,7 @@ import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.PlannedAccount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -154,7 +155,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
      */
     private static boolean mayDoAnything(Act act) {
         return act.kind().changes()
-                && act.effects().isEmpty()
+                && act.effects().stream().allMatch(PlannedAccount.class::isInstance)
                 && act.steps().stream()
                         .noneMatch(step -> step instanceof Step.Put(Upload file)
                                 && file.target().equals(act.subject()));

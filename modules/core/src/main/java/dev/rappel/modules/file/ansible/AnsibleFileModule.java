@@ -196,7 +196,9 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
             throws BlockedException {
         PathState state = plan.state(target.self());
         if (state.at() instanceof PathEntry.Absent) {
-            PathEntry.Owned owned = plan.resolve(args.attributes().permissions(), plan.inherited(state), false, state);
+            Permissions permissions = args.attributes().permissions();
+            PathEntry.Owned owned =
+                    plan.resolve(permissions, plan.createdInPlace(target.self(), permissions, false), false, state);
             plan.write(target.self(), UploadedContent.of(new Value.Text("")), owned, WriteOptions.NONE, "");
         } else if (args.follow() && plan.state(target.subject()).at() instanceof PathEntry.Link link) {
             throw new BlockedException(

@@ -1,6 +1,7 @@
 package dev.rappel.modules.file.ansible;
 
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.AttributeSource;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostContent;
@@ -82,10 +83,17 @@ record HostFileOperation(ExpandedPath source, FileTarget target) implements Copy
         if (plan.hasContent(query, content)) {
             var _ = plan.setPermissions(query, permissions);
         } else {
-            // Unlike an upload, a copy that replaces a file keeps nothing of it, and has the source's mode.
+            // Unlike an upload, a copy that replaces a file keeps nothing of it, and has the source's mode
+            // and extended attributes.
             PathEntry.Owned initial = plan.initial(state, 0666);
             PathEntry.Owned base = exists ? initial.mode(file.owned().mode()) : initial;
-            plan.write(query, content, plan.resolve(permissions, base, false, state), args.options(), "backup_file");
+            plan.write(
+                    query,
+                    content,
+                    plan.resolve(permissions, base, false, state),
+                    args.options(),
+                    "backup_file",
+                    AttributeSource.copied(from.path(), initial));
             plan.append(PathChangeSteps.run(
                     COPY_TIMES, from.path().text(), content.dest().text()));
         }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.AttributeSource;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostContent;
@@ -123,6 +124,7 @@ record HostTreeOperation(
         PathQuery to = entry(root(), name);
         PathState state = plan.state(to);
         boolean missing = isMissing(plan, to);
+        boolean inNewDirectory = newDirectories.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
         switch (plan.state(from).at()) {
             case PathEntry.Directory directory -> {
                 plan.ensureDirectory(
@@ -140,16 +142,17 @@ record HostTreeOperation(
                             plan.inherited(state).mode(file.owned().mode()),
                             false,
                             state);
-                    plan.write(to, content, owned, WriteOptions.NONE, "");
+                    Optional<AttributeSource> attributes = inNewDirectory
+                            ? AttributeSource.copied(from.path(), plan.inherited(state))
+                            : AttributeSource.replaced(to.path(), state);
+                    plan.write(to, content, owned, WriteOptions.NONE, "", attributes);
                 }
             }
             case PathEntry.Link link
             when state.at() instanceof PathEntry.Link same && same.target().equals(link.target()) -> {}
             // Without `local_follow`, Ansible copies only the links in new directories.
             case PathEntry.Link link
-            when missing
-                    && !copy.localFollow()
-                            .orElse(!newDirectories.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))))) ->
+            when missing && !copy.localFollow().orElse(!inNewDirectory) ->
                 plan.link(to, link.target(), Permissions.OWNER);
             default ->
                 throw new BlockedException(

@@ -12,6 +12,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.ExpandedPath;
+import dev.rappel.modules.file.path.PlannedAccount;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -81,7 +82,9 @@ abstract class PathModule<A extends Record, T> implements Module<A, PathModule.S
             return e.change();
         }
         if (plan.acts().isEmpty()) {
-            return new Change.None<>();
+            return plan.unknownFields().contains("uid")
+                    ? PlannedAccount.unknownIds().blocked()
+                    : new Change.None<>();
         }
         Value.MapValue report = plan.report().fields();
         return new Change.Some<>(

@@ -11,6 +11,7 @@ import dev.rappel.modules.HostLocale;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.PathChangePlanner;
+import dev.rappel.modules.file.path.AttributeSource;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.FilePlacement;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,7 +82,7 @@ final class PathPlan {
     void ensureDirectory(PathQuery query, Permissions permissions) throws BlockedException {
         PathState state = state(query);
         switch (state.at()) {
-            case PathEntry.Absent _ -> createDirectories(state, place(query), permissions, true);
+            case PathEntry.Absent _ -> createDirectories(query, place(query), permissions, true);
             case PathEntry.Directory _ -> setPermissions(query, permissions);
             default ->
                 throw new BlockedException(
@@ -92,7 +94,7 @@ final class PathPlan {
     /** Creates the missing parents of a path. */
     void createParents(PathQuery query, Permissions permissions) throws BlockedException {
         if (state(query).at() instanceof PathEntry.Absent) {
-            createDirectories(state(query), place(query).parent(), permissions, false);
+            createDirectories(query, place(query).parent(), permissions, false);
         }
     }
 
@@ -100,17 +102,21 @@ final class PathPlan {
      * @param stepwise whether each directory gets its permissions before the next is created, so that they determine
      *     the group that it inherits. Ansible does that in {@code file}, but not for the parents of a file
      */
-    private void createDirectories(PathState state, HostPath deepest, Permissions permissions, boolean stepwise)
+    private void createDirectories(PathQuery query, HostPath deepest, Permissions permissions, boolean stepwise)
             throws BlockedException {
+        PathState state = state(query);
         if (!state.above().isDirectory()) {
             throw new BlockedException(state.above().path().text() + " is not a directory", "correct the path");
         }
         List<HostPath> missing = deepest.missing(state.above().path()).reversed();
-        if (!missing.isEmpty() && !state.mayReplace()) {
+        if (missing.isEmpty()) {
+            return;
+        }
+        if (!state.mayReplace()) {
             throw new BlockedException(FileOwnership.unwritable(deepest, state));
         }
         boolean inherits = state.above().inheritedGroup().isPresent();
-        PathEntry.Owned initial = initial(state, 0777);
+        PathEntry.Owned initial = createdInPlace(query, permissions, true);
         for (HostPath directory : missing) {
             PathEntry.Owned owned =
                     resolve(permissions, initial.mode(initial.mode() | (inherits ? SETGID : 0)), true, state);
@@ -120,7 +126,8 @@ final class PathPlan {
                                     directory.text(),
                                     "new directory, " + FileOwnership.describe(owned),
                                     PathChangeSteps.directory(directory, owned))
-                            .withEffects(List.of(new FileEffect.DirectoryCreated(directory, owned))),
+                            .withEffects(List.of(new FileEffect.DirectoryCreated(directory, owned)))
+                            .withDetails(Map.of("permissions", FileOwnership.summary(owned))),
                     new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_DIRECTORIES, directory.text()))));
             if (stepwise) {
                 inherits = NearestParent.isSetgid(owned);
@@ -132,10 +139,32 @@ final class PathPlan {
         }
     }
 
-    /** Returns the permissions that the kernel gives an entry that is created with this mode. */
+    /**
+     * Returns the permissions that {@code mkdir} or {@code touch} give a new entry, which follow a default ACL instead
+     * of the umask. Ansible applies the umask itself to the files that it moves into place.
+     */
+    PathEntry.Owned createdInPlace(PathQuery query, Permissions permissions, boolean directory)
+            throws BlockedException {
+        PathState state = state(query);
+        int mode = directory ? 0777 : 0666;
+        DefaultAcl acl = snapshot.defaultAcls().get(query);
+        if (acl == null) {
+            return initial(state, mode);
+        }
+        if (acl.allowed().isEmpty()
+                && !resolve(permissions, state.created(0), directory, state)
+                        .equals(resolve(permissions, state.created(mode), directory, state))) {
+            throw new BlockedException(
+                    "cannot read the ACL that determines the mode of new entries in "
+                            + state.above().path().text(),
+                    "set an octal mode, or install GNU tar on the host");
+        }
+        return state.created(mode & acl.allowed().orElse(0));
+    }
+
+    /** Returns the permissions of a new entry with this mode, after the umask. */
     PathEntry.Owned initial(PathState state, int mode) {
-        PathState.Account group = state.above().inheritedGroup().orElse(state.me());
-        return owned(state.own(mode & ~snapshot.umask()), group.gid(), group.group());
+        return state.created(mode & ~snapshot.umask());
     }
 
     private static PathEntry.Owned owned(PathEntry.Owned base, long gid, String group) {
@@ -154,13 +183,7 @@ final class PathPlan {
 
     /** Returns the permissions that a file has after its content is replaced, before the task's are applied. */
     PathEntry.Owned inherited(PathState state) {
-        if (!(state.at() instanceof PathEntry.RegularFile file)) {
-            return initial(state, 0666);
-        }
-        // Only root can create a file for another user.
-        return state.me().uid() == 0 || state.me().uid() == file.owned().uid()
-                ? file.owned()
-                : initial(state, 0).mode(file.owned().mode());
+        return state.rewritten(snapshot.umask());
     }
 
     /** Whether the path is a regular file with this content. */
@@ -170,19 +193,34 @@ final class PathPlan {
     }
 
     /**
-     * Creates or replaces a file whose content differs.
+     * Creates or replaces a file whose content differs. A replaced file keeps its extended attributes.
      *
      * @param backupField the result field for the name of the backup
      */
     void write(PathQuery query, NewContent content, PathEntry.Owned owned, WriteOptions options, String backupField)
             throws BlockedException {
+        write(query, content, owned, options, backupField, AttributeSource.replaced(query.path(), state(query)));
+    }
+
+    /** Creates or replaces a file, which gets the extended attributes of the given source. */
+    void write(
+            PathQuery query,
+            NewContent content,
+            PathEntry.Owned owned,
+            WriteOptions options,
+            String backupField,
+            Optional<AttributeSource> source)
+            throws BlockedException {
         PathState state = state(query).requesting(owned);
         HostPath dest = query.follow() ? place(query) : query.path();
         FilePlacement placement = new FilePlacement(
                 dest, content, FileOwnership.of(owned), FilePlacement.validation(options.validate()), true);
+        if (source.isPresent()) {
+            placement = placement.finishedBy(source.get().copyTo(dest.stagingPath(), owned));
+        }
         for (Act act : acts(placement.diff(state))) {
             List<Step> steps = new ArrayList<>(act.steps());
-            steps.replaceAll(step -> PathChangeSteps.isValidation(step) ? validation(options, dest, owned) : step);
+            steps.replaceAll(step -> PathChangeSteps.isValidation(step) ? validation(options, dest) : step);
             if (options.backup() && !(state.at() instanceof PathEntry.Absent)) {
                 String backup = query.path().text() + "." + snapshot.uniqueSuffix();
                 steps.addFirst(PathChangeSteps.run(BACKUP, dest.text(), backup));
@@ -198,10 +236,9 @@ final class PathPlan {
         }
     }
 
-    private Step validation(WriteOptions options, HostPath dest, PathEntry.Owned owned) {
+    private Step validation(WriteOptions options, HostPath dest) {
         HostPath staged = dest.stagingPath();
-        List<Value> parameters = new ArrayList<>(
-                List.of(ScriptFactory.values(Stream.of(staged.text(), dest.text(), PathChangeSteps.octal(owned)))));
+        List<Value> parameters = new ArrayList<>(List.of(new Value.Text(staged.text())));
         options.validation(staged).forEach(argument -> parameters.add(call.text("validate", argument)));
         return new Step.Run(new Script(
                 HostLocale.script(attributes.environment().keySet()) + VALIDATE,
@@ -339,6 +376,9 @@ final class PathPlan {
     /** Adds the type and permissions of a path to the result, if it exists. */
     void describe(PathQuery query) throws BlockedException {
         PathEntry entry = state(query).at();
+        if (entry.permissions().filter(PathEntry.Owned::hasPlaceholderId).isPresent()) {
+            unknownFields.addAll(List.of("uid", "gid"));
+        }
         entry.permissions()
                 .ifPresent(owned -> result.put("uid", owned.uid())
                         .put("gid", owned.gid())

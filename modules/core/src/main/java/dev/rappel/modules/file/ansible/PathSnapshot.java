@@ -28,11 +28,17 @@ import java.util.stream.Stream;
 /**
  * The states of several paths, read with one script.
  *
+ * @param defaultAcls the default ACL of each path's nearest existing parent, if it has one
  * @param values the {@code name=value} lines that the script printed after the states
  * @param earlier the planned acts that precede the task and are already applied to the states
  */
-record PathSnapshot(Map<PathQuery, PathState> states, Map<String, String> values, List<Act> earlier) {
+record PathSnapshot(
+        Map<PathQuery, PathState> states,
+        Map<PathQuery, DefaultAcl> defaultAcls,
+        Map<String, String> values,
+        List<Act> earlier) {
     private static final String SCRIPT = ScriptFactory.text(PathSnapshot.class, "snapshot.sh");
+    private static final String DEFAULT_ACL = ScriptFactory.text(PathSnapshot.class, "default-acl.sh");
 
     /**
      * What to read.
@@ -54,7 +60,7 @@ record PathSnapshot(Map<PathQuery, PathState> states, Map<String, String> values
             queries.forEach(query -> all.addAll(query.script().parameters()));
             all.addAll(List.of(ScriptFactory.values(Stream.of("--", needsSuffix ? "1" : "0"))));
             all.addAll(List.of(ScriptFactory.values(parameters.stream())));
-            String text = "query() (\n" + queries.getFirst().script().text() + ")\n" + SCRIPT + script;
+            String text = "query() (\n" + queries.getFirst().script().text() + DEFAULT_ACL + ")\n" + SCRIPT + script;
             return new ObservationMethod.Scripted<>(
                     new Script(text, all, new LinkedHashMap<>(), deadline, Script.Impact.NONE),
                     reply -> state.apply(read(reply)));
@@ -65,9 +71,12 @@ record PathSnapshot(Map<PathQuery, PathState> states, Map<String, String> values
             String[] parts = QueryModule.output(reply, what, "check the path on the host")
                     .split("(?m)^next\n", -1);
             Map<PathQuery, PathState> states = new HashMap<>();
+            Map<PathQuery, DefaultAcl> defaultAcls = new HashMap<>();
             for (int i = 0; i < queries.size(); i++) {
+                PathQuery query = queries.get(i);
+                DefaultAcl.find(parts[i]).ifPresent(acl -> defaultAcls.put(query, acl));
                 try {
-                    states.put(queries.get(i), queries.get(i).read(new ScriptResult(0, parts[i], reply.err())));
+                    states.put(query, query.read(new ScriptResult(0, parts[i], reply.err())));
                 } catch (Failure failure) {
                     // Missing access is an ordinary failure in Ansible, which a task may ignore.
                     throw Failure.of(Failure.Kind.FAILED, failure.what())
@@ -77,15 +86,18 @@ record PathSnapshot(Map<PathQuery, PathState> states, Map<String, String> values
                 }
             }
             return new PathSnapshot(
-                    states, NameValueParser.pairs(new ScriptResult(0, parts[queries.size()], "")), List.of());
+                    states,
+                    defaultAcls,
+                    NameValueParser.pairs(new ScriptResult(0, parts[queries.size()], "")),
+                    List.of());
         }
     }
 
     /** Returns the predicted snapshot after the acts. */
     PathSnapshot after(List<Act> acts) {
         Map<PathQuery, PathState> predicted = new HashMap<>(states);
-        predicted.replaceAll((query, state) -> PathPrediction.of(state, query.path(), query.follow(), acts));
-        return new PathSnapshot(predicted, values, acts);
+        predicted.replaceAll((query, state) -> PathPrediction.withAccounts(state, query.path(), query.follow(), acts));
+        return new PathSnapshot(predicted, defaultAcls, values, acts);
     }
 
     PathState state(PathQuery query) {

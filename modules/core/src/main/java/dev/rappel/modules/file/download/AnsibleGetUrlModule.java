@@ -21,8 +21,10 @@ import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.NewContent;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;
+import dev.rappel.modules.file.path.PlannedAccount;
 import dev.rappel.modules.net.UrlParts;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -195,7 +197,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
     @Override
     public Change<State> diff(State state, ModuleCall<AnsibleGetUrlArguments> call) {
         return switch (state.content()) {
-            case NOT_MODIFIED, REFUSED -> new Change.None<>();
+            case NOT_MODIFIED, REFUSED -> unchanged(state);
             case KNOWN_LATER ->
                 FileOwnership.unpredictable(state.target().file()).blocked();
             case NO_DIRECTORY ->
@@ -205,16 +207,28 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
                         Change.Lifted.BY_ACTS);
             case OUTDATED, MATCHES_CHECKSUM, MATCHES_RESPONSE ->
                 switch (state.target().diff(content(state, call))) {
-                    case Change.None<DownloadTarget>() -> new Change.None<>();
+                    case Change.None<DownloadTarget>() -> unchanged(state);
                     case Change.Blocked<DownloadTarget>(String why, String help, Change.Lifted lifted) ->
                         new Change.Blocked<>(why, help, lifted);
                     case Change.Some<DownloadTarget>(List<Act> acts, DownloadTarget then, var _) ->
                         new Change.Some<>(
                                 acts,
                                 new State(then, state.content(), state.digests()),
-                                state.content() == Content.OUTDATED ? RESPONSE_FIELDS : Set.of());
+                                unknownFields(state.content(), then));
                 };
         };
+    }
+
+    private static Change<State> unchanged(State state) {
+        return state.target().hasPlaceholderId() ? PlannedAccount.unknownIds().blocked() : new Change.None<>();
+    }
+
+    private static Set<String> unknownFields(Content content, DownloadTarget promised) {
+        Set<String> fields = new HashSet<>(content == Content.OUTDATED ? RESPONSE_FIELDS : Set.of());
+        if (promised.hasPlaceholderId()) {
+            fields.addAll(List.of("uid", "gid"));
+        }
+        return fields;
     }
 
     private static NewContent content(State state, ModuleCall<AnsibleGetUrlArguments> call) {

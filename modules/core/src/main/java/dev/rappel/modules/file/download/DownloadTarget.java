@@ -11,6 +11,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.file.ansible.Permissions;
+import dev.rappel.modules.file.path.AttributeSource;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.FilePlacement;
 import dev.rappel.modules.file.path.HostPath;
@@ -65,7 +66,14 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
 
     /** Predicts the file after earlier acts. */
     public DownloadTarget after(List<Act> earlier) {
-        return new DownloadTarget(file, PathPrediction.of(state, file, false, earlier), umask, permissions);
+        return new DownloadTarget(file, PathPrediction.withAccounts(state, file, false, earlier), umask, permissions);
+    }
+
+    boolean hasPlaceholderId() {
+        return state.at()
+                .permissions()
+                .filter(PathEntry.Owned::hasPlaceholderId)
+                .isPresent();
     }
 
     Optional<String> sha256() {
@@ -122,19 +130,17 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
     }
 
     private FilePlacement placement(NewContent content) {
-        return new FilePlacement(file, content, FileOwnership.of(owned(content)), Optional.empty(), true);
+        PathEntry.Owned owned = owned(content);
+        FilePlacement placement = new FilePlacement(file, content, FileOwnership.of(owned), Optional.empty(), true);
+        return AttributeSource.replaced(file, state)
+                .map(source -> placement.finishedBy(source.copyTo(file.stagingPath(), owned)))
+                .orElse(placement);
     }
 
-    /** A replacement keeps the old file's permissions, except that only root can create a file for another user. */
     private PathEntry.Owned owned(NewContent content) {
-        PathState.Account me = state.me();
-        PathState.Account group = state.above().inheritedGroup().orElse(me);
-        PathEntry.Owned before = new PathEntry.Owned(me.uid(), group.gid(), me.user(), group.group(), 0666 & ~umask);
-        if (state.at() instanceof PathEntry.RegularFile old) {
-            boolean keepsOwner =
-                    me.uid() == 0 || me.uid() == old.owned().uid() || sha256().equals(Optional.of(content.sha256()));
-            before = keepsOwner ? old.owned() : before.mode(old.owned().mode());
-        }
+        PathEntry.Owned before = sha256().equals(Optional.of(content.sha256()))
+                ? state.at().permissions().orElseThrow()
+                : state.rewritten(umask);
         return Permissions.of(permissions.mode()).apply(before, false, state, umask);
     }
 }

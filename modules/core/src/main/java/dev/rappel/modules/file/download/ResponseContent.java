@@ -2,36 +2,16 @@ package dev.rappel.modules.file.download;
 
 import dev.rappel.engine.module.Step;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.FetchedContent;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.file.path.NewContent;
 import dev.rappel.modules.file.path.PathEntry;
 import java.util.Optional;
 
 /** Stands in a plan for a response that has not been received yet. */
-record ResponseContent(String request) implements NewContent {
+record ResponseContent(String request) implements FetchedContent {
     @Override
     public String sha256() {
         return "";
-    }
-
-    @Override
-    public long size() {
-        return -1;
-    }
-
-    @Override
-    public boolean secret() {
-        return false;
-    }
-
-    @Override
-    public boolean isFetched() {
-        return true;
-    }
-
-    @Override
-    public Optional<String> text() {
-        return Optional.empty();
     }
 
     @Override

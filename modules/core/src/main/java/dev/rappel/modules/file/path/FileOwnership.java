@@ -43,8 +43,8 @@ public record FileOwnership(
     /** Requests exactly these permissions, for a state from {@link PathState#requesting}. */
     public static FileOwnership of(PathEntry.Owned owned) {
         return new FileOwnership(
-                Optional.of(Long.toString(owned.uid())),
-                Optional.of(Long.toString(owned.gid())),
+                Optional.of(PlannedAccount.isPlaceholder(owned.uid()) ? owned.user() : Long.toString(owned.uid())),
+                Optional.of(PlannedAccount.isPlaceholder(owned.gid()) ? owned.group() : Long.toString(owned.gid())),
                 Optional.of(new FileMode(owned.mode())));
     }
 

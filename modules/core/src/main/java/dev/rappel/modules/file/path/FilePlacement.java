@@ -21,9 +21,16 @@ import java.util.Set;
  *
  * @param validate a command that validates the new file, with {@code %s} for its path
  * @param force whether to replace an existing file
+ * @param finish a step that gives the staged file, which is private until then, its attributes and final mode
  */
 public record FilePlacement(
-        HostPath dest, NewContent content, FileOwnership ownership, Optional<List<String>> validate, boolean force) {
+        HostPath dest,
+        NewContent content,
+        FileOwnership ownership,
+        Optional<List<String>> validate,
+        boolean force,
+        Optional<Step> finish) {
+    private static final int PRIVATE_MODE = 0600;
     private static final int DEFAULT_MODE = 0644;
     private static final String NEW_FILE = "%s";
 
@@ -32,6 +39,24 @@ public record FilePlacement(
      * secret.
      */
     private static final String PRIVATE_KEY_MARKER = "PRIVATE KEY-----";
+
+    public FilePlacement(
+            HostPath dest,
+            NewContent content,
+            FileOwnership ownership,
+            Optional<List<String>> validate,
+            boolean force) {
+        this(dest, content, ownership, validate, force, Optional.empty());
+    }
+
+    /** Returns a copy that stages the file at {@link HostPath#stagingPath} and runs this step on it. */
+    public FilePlacement finishedBy(Step step) {
+        return new FilePlacement(dest, content, ownership, validate, force, Optional.of(step));
+    }
+
+    private boolean isStaged() {
+        return validate.isPresent() || finish.isPresent();
+    }
 
     public PathQuery query() {
         return new PathQuery(
@@ -254,6 +279,11 @@ public record FilePlacement(
         if (content.isFetched()) {
             return List.of(new FileEffect.Written(dest, expected));
         }
+        if (finish.isPresent()) {
+            return List.of(new FileEffect.Written(
+                    dest,
+                    new PathEntry.RegularFile(expected.owned(), expected.size(), expected.sha256(), content.text())));
+        }
         return validate.isEmpty() ? List.of() : List.of(new FileEffect.Moved(dest.stagingPath(), dest));
     }
 
@@ -263,17 +293,20 @@ public record FilePlacement(
             steps.add(PathChangeSteps.keep(dest));
         }
 
-        HostPath target = validate.isPresent() ? dest.stagingPath() : dest;
+        HostPath target = isStaged() ? dest.stagingPath() : dest;
         steps.add(content.put(
                 target,
-                after,
+                finish.isPresent() ? after.mode(PRIVATE_MODE) : after,
                 needsChown(state, after) ? Optional.of(after.ids()) : Optional.empty(),
                 target.equals(dest)));
+        finish.ifPresent(steps::add);
         if (validate.isPresent()) {
             String[] words = validate.get().stream()
                     .map(w -> w.replace(NEW_FILE, target.text()))
                     .toArray(String[]::new);
             steps.add(PathChangeSteps.run(PathChangeSteps.VALIDATE, words));
+        }
+        if (isStaged()) {
             steps.add(PathChangeSteps.run(PathChangeSteps.MOVE, target.text(), dest.text()));
         }
         return steps;
@@ -283,7 +316,13 @@ public record FilePlacement(
         boolean kept = before.at() instanceof PathEntry.RegularFile && !isWanted(before.at());
         String written = content.sha256();
         List<Step> steps = new ArrayList<>();
-        if (validate.isPresent() || content.isFetched()) {
+        if (finish.isPresent() && content.isFetched()) {
+            // A download to the staging path has a temporary file of its own.
+            steps.add(PathChangeSteps.run(
+                    PathChangeSteps.REMOVE_STAGED,
+                    dest.stagingPath().stagingPath().text()));
+        }
+        if (isStaged() || content.isFetched()) {
             steps.add(PathChangeSteps.run(
                     PathChangeSteps.REMOVE_STAGED, dest.stagingPath().text()));
         }

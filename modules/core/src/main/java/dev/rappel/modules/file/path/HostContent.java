@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param sha256 empty if it depends on earlier tasks
  */
-public record HostContent(HostPath source, HostPath dest, String sha256) implements NewContent {
+public record HostContent(HostPath source, HostPath dest, String sha256) implements FetchedContent {
     /**
      * Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty.
      */
@@ -25,26 +25,6 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
         [ "$2" != "$3" ] || exit 0
         shift
         """ + PathChangeSteps.MOVE;
-
-    @Override
-    public long size() {
-        return -1;
-    }
-
-    @Override
-    public boolean secret() {
-        return false;
-    }
-
-    @Override
-    public boolean isFetched() {
-        return true;
-    }
-
-    @Override
-    public Optional<String> text() {
-        return Optional.empty();
-    }
 
     @Override
     public String describe() {

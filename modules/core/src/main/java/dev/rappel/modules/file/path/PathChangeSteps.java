@@ -122,6 +122,7 @@ public final class PathChangeSteps {
         fi
         mv -f -T -- "$1" "$2" || exit
         [ -z "$selinux" ] || restorecon -- "$2" 2>/dev/null || :
+        sync -d -- "${2%/*}/" 2>/dev/null || :
         """;
 
     /** Removes the unvalidated temporary file $1 and its wget config. */

@@ -54,6 +54,11 @@ public sealed interface PathEntry {
             return user.isRoot() || (mode & needed) == needed;
         }
 
+        /** Whether the UID or GID stands for a {@link PlannedAccount}, and must not appear in a result. */
+        public boolean hasPlaceholderId() {
+            return PlannedAccount.isPlaceholder(uid) || PlannedAccount.isPlaceholder(gid);
+        }
+
         /** The owner in {@code chown}'s format. */
         public String ids() {
             return uid + ":" + gid;

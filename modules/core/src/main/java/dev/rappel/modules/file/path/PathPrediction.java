@@ -44,6 +44,11 @@ public final class PathPrediction {
         return replay.state;
     }
 
+    /** Like {@link #of}, and also resolves a requested owner or group that the acts create. */
+    public static PathState withAccounts(PathState observed, HostPath written, boolean follow, List<Act> earlier) {
+        return PlannedAccount.resolve(of(observed, written, follow, earlier), earlier);
+    }
+
     /**
      * Whether the acts may add entries to a directory or change their permissions. Commands and
      * services are assumed to write anywhere.

@@ -86,7 +86,11 @@ public record PathState(
     /** Returns a copy in which the task requests this owner and group. */
     public PathState requesting(PathEntry.Owned owned) {
         Optional<Account> account = Optional.of(new Account(owned.uid(), owned.gid(), owned.user(), owned.group()));
-        return new PathState(place, at, above, me, account, account, within, withinCut, withinLater, source);
+        return requesting(account, account);
+    }
+
+    PathState requesting(Optional<Account> newOwner, Optional<Account> newGroup) {
+        return new PathState(place, at, above, me, newOwner, newGroup, within, withinCut, withinLater, source);
     }
 
     public PathState settled() {
@@ -99,6 +103,23 @@ public record PathState(
 
     public PathState from(PathState other) {
         return new PathState(place, at, above, me, owner, group, within, withinCut, withinLater, Optional.of(other));
+    }
+
+    /** Returns the permissions of an entry that the task's user creates here, in the group of a setgid parent. */
+    public PathEntry.Owned created(int mode) {
+        Account inherited = above.inheritedGroup().orElse(me);
+        return own(mode).group(inherited.gid(), inherited.group());
+    }
+
+    /** Returns the permissions that Ansible gives a file when it writes it, before it applies those of the task. */
+    public PathEntry.Owned rewritten(int umask) {
+        if (!(at instanceof PathEntry.RegularFile file)) {
+            return created(0666 & ~umask);
+        }
+        // Only root can create a file for another user.
+        return me.isRoot() || me.uid == file.owned().uid()
+                ? file.owned()
+                : created(file.owned().mode());
     }
 
     /** Returns the default ownership of a new entry, which is the task's user and primary group. */
