@@ -77,6 +77,10 @@ final class ModuleArguments {
         addSource();
         addFromKeywords();
         Optional<NoLog> noLog = NoLog.of(keywords);
+        if (noLog.isPresent() && spec.argument("no_log").isPresent()) {
+            // A module that reads content itself has no secret argument to go by.
+            put("no_log", noLog.get().condition(), action.span());
+        }
         values.forEach((name, value) -> {
             Evaluable evaluable = noLog.isEmpty() ? value.evaluable() : concealed(name, value.evaluable(), noLog.get());
             parts.add(evaluable);

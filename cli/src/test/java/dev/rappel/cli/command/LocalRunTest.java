@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,49 @@ final class LocalRunTest {
                     .content(StandardCharsets.UTF_8)
                     .doesNotContain("\"event\":\"output\"");
         }
+    }
+
+    @Test
+    void a_source_that_earlier_tasks_write_is_known_later() throws Exception {
+        Files.writeString(directory.resolve("hosts"), "here ansible_connection=local\n");
+        Files.writeString(directory.resolve("remote"), "new");
+        for (String name : List.of("fetched", "written", "built", "untouched")) {
+            Files.writeString(directory.resolve(name), "old");
+            Files.writeString(directory.resolve(name + ".sent"), "older");
+        }
+        Files.writeString(directory.resolve("site.yml"), """
+            - hosts: here
+              gather_facts: false
+              tasks:
+                - fetch: {src: @/remote, dest: @/fetched, flat: true}
+                - {name: fetched, copy: {src: @/fetched, dest: @/fetched.sent}}
+                - {copy: {content: new, dest: @/written}, delegate_to: localhost}
+                - {name: written, copy: {src: @/written, dest: @/written.sent}}
+                - {name: untouched, copy: {src: @/untouched, dest: @/untouched.sent}}
+                - {shell: printf new > @/built, delegate_to: localhost}
+                - {name: built, copy: {src: @/built, dest: @/built.sent}}
+            """.replace("@", directory.toString()));
+        assertThat(rappel(directory, "run", "--ansible", "-i", "hosts", "site.yml", "-y"))
+                .as(output)
+                .isZero();
+        for (String name : List.of("fetched", "written", "built")) {
+            assertThat(output).containsPattern(name + " +here +\\? known after earlier tasks");
+            assertThat(directory.resolve(name + ".sent")).hasContent("new");
+        }
+        assertThat(output).containsPattern("untouched +here +~ ");
+    }
+
+    @Test
+    void no_log_hides_the_content_of_a_copied_file() throws Exception {
+        Files.writeString(directory.resolve("token"), "hunter2");
+        Files.writeString(directory.resolve("site.yml"), """
+            - hosts: localhost
+              gather_facts: false
+              tasks:
+                - {copy: {src: token, dest: %s/sent}, no_log: true}
+            """.formatted(directory));
+        rappel(directory, "plan", "--ansible", "site.yml");
+        assertThat(output).contains("not shown").doesNotContain("hunter2");
     }
 
     @Test

@@ -27,6 +27,9 @@ public record CopyDestination(
         @Doc("The SHA-1 that the source must have.") @ExampleValue("da39a3ee5e6b4b0d3255bfef95601890afd80709")
         Optional<String> checksum,
 
+        @Doc("Whether to hide the diff. Set by the task's `no_log`.") @DefaultValue("false")
+        boolean noLog,
+
         @FlattenedRecord WriteOptions options,
         @FlattenedRecord FileAttributes attributes) {
     public CopyDestination {

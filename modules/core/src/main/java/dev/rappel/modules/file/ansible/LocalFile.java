@@ -49,7 +49,7 @@ record LocalFile(FileContent content, int mode) {
         if (!args.force() && !(state.at() instanceof PathEntry.Absent)) {
             return false;
         }
-        UploadedContent upload = new UploadedContent(content);
+        UploadedContent upload = new UploadedContent(content, args.noLog());
         Permissions permissions = args.attributes().permissions(mode);
         if (plan.hasContent(query, upload)) {
             var _ = plan.setPermissions(query, permissions);

@@ -10,8 +10,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Content that is uploaded to the host. */
-public record UploadedContent(FileContent content) implements NewContent {
+/**
+ * Content that is uploaded to the host.
+ *
+ * @param hidden whether the content must not be shown, even if it is not a secret value
+ */
+public record UploadedContent(FileContent content, boolean hidden) implements NewContent {
+    public UploadedContent(FileContent content) {
+        this(content, false);
+    }
+
     /**
      * Wraps locally generated text.
      *
@@ -33,7 +41,9 @@ public record UploadedContent(FileContent content) implements NewContent {
 
     @Override
     public boolean secret() {
-        return content instanceof FileContent.Inline(Value text, String _, long _) && text instanceof Value.Secret;
+        return hidden
+                || (content instanceof FileContent.Inline(Value text, String _, long _)
+                        && text instanceof Value.Secret);
     }
 
     /**
