@@ -20,3 +20,7 @@
     - file: {path: "{{folder}}/{{inventory_hostname}}", state: directory}
     - copy: {dest: "{{folder}}/{{inventory_hostname}}/new", content: "new\n"}
     - command: {cmd: "touch {{folder}}/{{inventory_hostname}}/done", creates: "{{folder}}/{{inventory_hostname}}/done"}
+
+- name: Ansible role
+  hosts: here
+  roles: [training]

@@ -1,0 +1,2 @@
+- name: Report
+  debug: {msg: changed}

@@ -1,0 +1,1 @@
+directory: "{{ folder }}/role"
