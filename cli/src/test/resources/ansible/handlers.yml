@@ -56,6 +56,15 @@
     - {debug: {msg: after}, changed_when: true, notify: reload}
   handlers:
     - {name: reload, debug: {msg: play reload}}
+- name: A role that one host includes has handlers for all
+  hosts: pair
+  gather_facts: false
+  tasks:
+    - include_role: {name: late}
+      when: number == 1
+    - {debug: {msg: shared}, changed_when: true, notify: [reload, everyone]}
+  handlers:
+    - {name: reload, debug: {msg: play reload}}
 - name: Blocks of handlers
   hosts: h1
   gather_facts: false

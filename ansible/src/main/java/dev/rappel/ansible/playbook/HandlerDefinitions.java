@@ -4,8 +4,10 @@ import dev.rappel.ansible.task.Action;
 import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.task.TaskContext;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
@@ -151,13 +153,25 @@ final class HandlerDefinitions {
             shared.removeAll(own);
             handlers.add(handler(definition, own, List.of()));
             if (!shared.isEmpty()
-                    && later.stream()
-                            .noneMatch(
-                                    other -> other.place().context().includes().isEmpty())) {
+                    && later.stream().allMatch(other -> isLoaded(other, false).isPresent())) {
                 handlers.add(handler(definition, shared, later));
             }
         }
         return handlers;
+    }
+
+    /** Returns the condition that some host has included a handler's role, or that none has; empty if it is static. */
+    private Optional<ConditionalInclude> isLoaded(Definition definition, boolean expected) {
+        // An include stores its choice only on hosts that have passed the enclosing ones.
+        return definition.place().context().includes().reversed().stream()
+                .filter(include -> include.when().getFirst() instanceof Marker marker
+                        && !marker.test().test(Optional.empty()))
+                .findFirst()
+                .map(include -> new ConditionalInclude(
+                        include.id() + (expected ? " on any host" : " on no host"),
+                        List.of(new OnAnyHost(
+                                include.when().getFirst(), expander.statics().hostNames(), expected)),
+                        TaskScope.LEARNED));
     }
 
     private TaskSequence.Handler handler(Definition definition, Set<String> topics, List<Definition> hiddenBy) {
@@ -166,16 +180,16 @@ final class HandlerDefinitions {
                 topics,
                 () -> {
                     Copy copy = new Copy(new ArrayList<>());
-                    Place place = definition.place().with(copy);
-                    for (Definition other : hiddenBy) {
-                        // An include stores its choice only on hosts that have passed the enclosing ones.
-                        ConditionalInclude loading =
-                                other.place().context().includes().getLast();
-                        place = place.within(((Marker) loading.when().getFirst())
-                                .negated("no later handler has its name")
-                                .toInclude("not " + loading.id()));
-                    }
-                    expander.expand(List.of(definition.node()), place);
+                    List<ConditionalInclude> conditions = new ArrayList<>();
+                    isLoaded(definition, true).ifPresent(conditions::add);
+                    hiddenBy.forEach(other -> isLoaded(other, false).ifPresent(conditions::add));
+                    TaskContext context = definition.place().context();
+                    expander.expand(
+                            List.of(definition.node()),
+                            definition
+                                    .place()
+                                    .with(copy)
+                                    .with(new TaskContext(context.variables(), context.keywords(), conditions)));
                     return copy.tasks();
                 },
                 span);

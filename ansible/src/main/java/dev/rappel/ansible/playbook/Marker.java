@@ -39,10 +39,6 @@ record Marker(String key, Predicate<Optional<Value>> test, String text, SourceSp
         return new Marker(key, Optional::isEmpty, text, span, List.of());
     }
 
-    Marker negated(String description) {
-        return new Marker(key, test.negate(), description, span, List.of());
-    }
-
     /** @param id distinguishes this condition from others on the same value */
     ConditionalInclude toInclude(String id) {
         return new ConditionalInclude(key + " " + id, List.of(this), TaskScope.LEARNED);

@@ -39,6 +39,10 @@ final class StaticValues implements TaskCompiler.Constants {
         this.assigned = assigned;
     }
 
+    List<String> hostNames() {
+        return hosts.stream().flatMap(Optional::stream).map(Host::name).toList();
+    }
+
     /** Returns the scope of each host, or a single one without a host if the play has none. */
     List<HostScope> scopes(VariableStack variables) {
         return hosts.stream().map(host -> scope(variables, host)).toList();
