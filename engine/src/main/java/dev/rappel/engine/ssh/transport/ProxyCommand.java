@@ -84,8 +84,11 @@ final class ProxyCommand extends Socket {
     public void setSoTimeout(int timeout) {}
 
     @Override
-    public void close() {
-        // This closes its streams, which unblocks their readers.
-        process.destroy();
+    public void close() throws IOException {
+        // Process.destroy would also close stderr, and lose the lines that explain a failure.
+        process.toHandle().destroy();
+        try (InputStream _ = process.getInputStream()) {
+            process.getOutputStream().close();
+        }
     }
 }
