@@ -99,7 +99,8 @@ final class PlaybookLoader {
                 options.selection(),
                 ansible);
         List<Playbook> playbooks = new ArrayList<>();
-        PlaybookReader reader = new PlaybookReader(request, options.ansibleRemedy(files, ansible.become()), problems);
+        PlaybookReader reader =
+                new PlaybookReader(request, () -> options.ansibleRemedy(files, ansible.become()), problems);
         kinds.forEach((file, kind) -> {
             switch (kind) {
                 case PLAYBOOK -> reader.read(file).ifPresent(playbooks::add);

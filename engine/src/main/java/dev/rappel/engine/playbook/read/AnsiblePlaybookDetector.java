@@ -14,6 +14,7 @@ import dev.rappel.engine.value.YamlNode;
 import java.io.File;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,7 +41,7 @@ final class AnsiblePlaybookDetector {
      *
      * @param remedy says how to read the playbook as Ansible's
      */
-    List<Diagnostic> summarize(List<Diagnostic> problems, String playbook, String remedy) {
+    List<Diagnostic> summarize(List<Diagnostic> problems, String playbook, Supplier<String> remedy) {
         List<Diagnostic> evidence = problems.stream().filter(this::isEvidence).toList();
         if (evidence.isEmpty() || plays.stream().anyMatch(this::isNative)) {
             return problems;
@@ -53,8 +54,9 @@ final class AnsiblePlaybookDetector {
                 .count();
         if (lines == 1) {
             return problems.stream()
-                    .map(problem ->
-                            problem.equals(first) ? problem.help("if this is an Ansible playbook, " + remedy) : problem)
+                    .map(problem -> problem.equals(first)
+                            ? problem.help("if this is an Ansible playbook, " + remedy.get())
+                            : problem)
                     .toList();
         }
         return List.of(Diagnostic.error(
@@ -63,7 +65,7 @@ final class AnsiblePlaybookDetector {
                         first.span().orElseThrow())
                 .label(first.title())
                 .note(lines + " lines use Ansible's language; this is the first")
-                .help(remedy));
+                .help(remedy.get()));
     }
 
     private boolean isEvidence(Diagnostic problem) {

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlaybookReader {
     private final PlaybookContext request;
-    private final String ansibleRemedy;
+    private final Supplier<String> ansibleRemedy;
     private final DiagnosticCollector problems;
     private @Nullable AnsibleFrontEnd ansible;
 
@@ -37,11 +38,11 @@ public final class PlaybookReader {
      * @param problems collects the diagnostics for all files
      */
     public PlaybookReader(PlaybookContext request, DiagnosticCollector problems) {
-        this(request, "pass `--ansible`", problems);
+        this(request, () -> "pass `--ansible`", problems);
     }
 
     /** @param ansibleRemedy the help for a playbook that turns out to be Ansible's */
-    public PlaybookReader(PlaybookContext request, String ansibleRemedy, DiagnosticCollector problems) {
+    public PlaybookReader(PlaybookContext request, Supplier<String> ansibleRemedy, DiagnosticCollector problems) {
         this.ansibleRemedy = ansibleRemedy;
         this.request = request;
         this.problems = problems;
