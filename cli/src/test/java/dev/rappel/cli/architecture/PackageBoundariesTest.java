@@ -33,7 +33,7 @@ final class PackageBoundariesTest {
                     + " AnsibleTemplateModule AnsibleUnarchiveModule BlockinfileModule CopyModule DownloadTarget"
                     + " FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs FindModule"
                     + " GetUrlModule HostPath LineinfileModule NearestParent NewContent PathChangeSteps PathEntry"
-                    + " PathPrediction PathQuery PathState PlannedLink PythonPattern ReplaceModule"
+                    + " PathPrediction PathQuery PathState PlannedAccount PlannedLink PythonPattern ReplaceModule"
                     + " RequestedPermissions SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule"
                     + " UploadedContent");
 
