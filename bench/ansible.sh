@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck shell=bash
 # Measures an Ansible playbook that has nothing left to change, with Rappel and with ansible-playbook (pipelining on) in turn.
 # The first run of each is not counted. The arguments go to both programs:
 #

@@ -2,5 +2,4 @@
   defaults: {}
   max_fail_percentage: 10
   gather_subset: [min]
-  roles: [web]
   tasks: [{command: uptime}]

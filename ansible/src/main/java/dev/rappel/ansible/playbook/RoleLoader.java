@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Loads roles with their variables and dependencies. */
 record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
 
-    /** Loads an entry of a play's {@code roles} or a role's {@code dependencies}. */
+    /** Loads a role that a play lists or another role depends on. */
     RoleUse load(YamlNode node, Place place) throws Refusal {
         return load(node, place, place.role().map(RoleUse::role), List.of());
     }

@@ -69,7 +69,6 @@ public final class VariableFile {
     }
 
     /** Converts the entries of a mapping to variables, and reports names that are not strings. */
-    /** Returns the variables of a mapping. */
     public static List<InventoryVariable> variables(YamlNode.Mapping mapping, DiagnosticCollector problems) {
         List<InventoryVariable> variables = new ArrayList<>();
         for (YamlNode.Entry entry : mapping.entries()) {

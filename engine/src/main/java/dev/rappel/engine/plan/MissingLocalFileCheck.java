@@ -77,12 +77,12 @@ public final class MissingLocalFileCheck {
                             .isPresent()) {
                 play.hosts().stream()
                         .flatMap(name -> inventory.host(name).stream())
-                        .forEach(host -> file(play, task, host, path));
+                        .forEach(host -> file(task, host, path));
             }
         }
     }
 
-    private void file(Play play, Task task, Host host, TemplatedValue.Filled path) {
+    private void file(Task task, Host host, TemplatedValue.Filled path) {
         NameBindings names = task.scope().bindings(host, assigned.on(host.name()));
         if (task.conditions().stream().allMatch(condition -> holds(condition, names))
                 && TemplatedValueEvaluator.evaluate(path, names) instanceof EvaluationResult.Known(Value.Scalar value)

@@ -109,10 +109,10 @@ public final class OfflineTaskCheck {
                 // These diagnostics are printed unmasked; the plan reports this one instead.
                 .filter(d -> !secrets.occurIn(d.title()))
                 .findFirst()
-                .map(diagnostic -> on(play, task, host, diagnostic));
+                .map(diagnostic -> on(task, host, diagnostic));
     }
 
-    private Diagnostic on(Play play, Task task, Host host, Diagnostic invalid) {
+    private Diagnostic on(Task task, Host host, Diagnostic invalid) {
         NameBindings names = task.scope().bindings(host, assigned.on(host.name()));
         Set<String> used = new TreeSet<>();
         task.conditions().forEach(condition -> used.addAll(condition.names()));

@@ -65,6 +65,6 @@ public final class UnsupportedFeatureCheck {
     private boolean isCertain(Play play, Task task, Host host, Diagnostic error) {
         return calls.iterations(play, task, host, learned).stream()
                 .anyMatch(iteration -> iteration.prepare(learned) instanceof CallResolution.Invalid(Diagnostic invalid)
-                        && invalid.code() == error.code());
+                        && invalid.code().equals(error.code()));
     }
 }

@@ -3,7 +3,6 @@ package dev.rappel.engine.playbook.check;
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
-import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.playbook.model.Task;
@@ -31,7 +30,6 @@ public final class RunOnceCheck {
         LATER
     }
 
-    private final PlayNames names;
     private final VariablesSetByTasks setByTasks;
     private final List<Host> hosts;
     private final Strategy strategy;
@@ -41,12 +39,7 @@ public final class RunOnceCheck {
      * @param hosts the play's hosts; empty without an inventory
      */
     public RunOnceCheck(
-            PlayNames names,
-            VariablesSetByTasks setByTasks,
-            List<Host> hosts,
-            Strategy strategy,
-            DiagnosticCollector problems) {
-        this.names = names;
+            VariablesSetByTasks setByTasks, List<Host> hosts, Strategy strategy, DiagnosticCollector problems) {
         this.setByTasks = setByTasks;
         this.hosts = hosts;
         this.strategy = strategy;

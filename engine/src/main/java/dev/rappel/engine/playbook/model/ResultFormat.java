@@ -14,7 +14,7 @@ public interface ResultFormat {
         return result;
     }
 
-    /** Converts the result of a loop, whose {@code results} have been converted and have their {@code item}. */
+    /** Converts the result of a loop, whose iterations have been converted and have their {@code item}. */
     default Value.MapValue ofLoop(Value.MapValue result) {
         return result;
     }

@@ -161,7 +161,7 @@ final class PlayReader {
                 nameUses,
                 words,
                 problems);
-        RunOnceCheck runOnce = new RunOnceCheck(names, setByTasks, hosts, strategy, problems);
+        RunOnceCheck runOnce = new RunOnceCheck(setByTasks, hosts, strategy, problems);
         PlayTasksReader tasks = new PlayTasksReader(reader, order, become, tags, request.tags(), runOnce, problems);
         TaskSequence sequence = new TaskSequence(DiagnosticPhrases.begin(node));
         int factTasks = draft.tasks().size() - written.tasks().size();

@@ -64,7 +64,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
 
     @Override
     public ObservationMethod<BootState> observe(ModuleCall<RebootArguments> call) {
-        return new ObservationMethod.Direct<>(host -> readBootState(host, call.args().onlyIfNeeded()));
+        return new ObservationMethod.Direct<>(
+                host -> readBootState(host, call.args().onlyIfNeeded()));
     }
 
     /** Reads a host's current boot state, for modules that build on a reboot. */
