@@ -68,7 +68,7 @@ record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
                 List.of());
     }
 
-    /** @param fromTask the files that a task asks for; empty for an entry of {@code roles} or {@code dependencies} */
+    /** @param fromTask the files that a task asks for; empty for a role that a play or another role lists */
     private RoleUse load(
             Role role,
             YamlNode.Mapping entry,
