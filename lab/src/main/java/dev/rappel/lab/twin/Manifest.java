@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * @param token the initial cluster token
  * @param revision the revision of the snapshot
  * @param clientCertificate the certificate that Rappel presented; with authentication, its CN names the user
+ * @param inventory the whole inventory as YAML, without connection settings and secrets
+ * @param notes what the capture left out or found noteworthy, for the operator
  */
 public record Manifest(
         Instant capturedAt,
@@ -22,10 +24,14 @@ public record Manifest(
         Blob snapshot,
         long revision,
         Optional<CertificateProfile> clientCertificate,
-        List<CapturedMember> members) {
+        List<CapturedMember> members,
+        String inventory,
+        List<String> notes) {
     private static final int MAX_MEMBERS = 32;
 
     public Manifest {
+        notes = List.copyOf(notes);
+        notes.forEach(note -> BundleSyntax.line("note", note));
         BundleSyntax.name("cluster version", version);
         BundleSyntax.require(token.matches("\\P{Cntrl}*"), "cluster token", token);
         members = List.copyOf(members);
