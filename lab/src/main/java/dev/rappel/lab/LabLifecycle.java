@@ -8,6 +8,7 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.lab.twin.Twin;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,8 @@ public final class LabLifecycle {
         return new RunningLab(
                 name,
                 hosts.get(),
-                LabCluster.open(hosts.get().directory().path(), hosts.get().targets()));
+                LabCluster.open(hosts.get().directory().path(), hosts.get().targets()),
+                Twin.open(hosts.get()));
     }
 
     /** Returns the sorted names of all labs, including partially created ones. */

@@ -5,7 +5,11 @@ import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
+import dev.rappel.lab.load.ClientPemFiles;
+import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.lab.patroni.PatroniCluster;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.twin.Twin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,16 +17,25 @@ import java.util.Optional;
 /**
  * A running lab.
  *
- * @param cluster empty if the lab has hosts only
+ * @param cluster empty if the lab has hosts only, or is a twin
+ * @param twin present if the lab is a copy of a production cluster
  */
-public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster) {
+public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster, Optional<Twin> twin) {
+    RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster) {
+        this(name, hosts, cluster, Optional.empty());
+    }
+
     /** Returns the path of the YAML inventory, for use with {@code -i}. */
     public Path inventory() {
-        return hosts.directory().path().resolve("inventory.yml");
+        return hosts.directory().inventory();
     }
 
     /** Returns the cluster, or fails if the lab has none. */
     public LabCluster requireCluster() throws Failure {
+        if (twin.isPresent()) {
+            throw Failure.of(Failure.Kind.USAGE, "lab " + name + " is a twin, which does not support this")
+                    .help("act on a member directly: rappel lab ssh --name " + name + " HOST");
+        }
         return cluster.orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "lab " + name + " has no cluster")
                 .why("it was created with --hosts-only")
                 .help("run rappel lab down --name " + name + ", then rappel lab up without --hosts-only"));
@@ -38,8 +51,28 @@ public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> clust
         return hosts.targets().stream().filter(PatroniCluster::runsOn).toList();
     }
 
+    /** Runs etcdctl on a member's host, with endpoints and credentials preset. */
+    public LocalCommand.Result etcdctl(String... args) throws Failure, InterruptedException {
+        return twin.isPresent() ? twin.get().etcdctl(args) : requireCluster().etcdctl(args);
+    }
+
+    /** Returns the default load, with the cluster's endpoints and credentials. */
+    public LoadSpec loadSpec() throws Failure {
+        if (twin.isPresent()) {
+            return twin.get().loadSpec();
+        }
+        LoadSpec load = LoadSpec.of(requireCluster().clientUrls());
+        return requireCluster()
+                .pki()
+                .map(pki -> load.tls(ClientPemFiles.mutual(pki.ca(), pki.client(), pki.clientKey())))
+                .orElse(load);
+    }
+
     /** Queries the cluster's status; empty if the lab has no cluster. */
     public Optional<ClusterStatus> clusterStatus() throws Failure, InterruptedException {
+        if (twin.isPresent()) {
+            return Optional.of(twin.get().status());
+        }
         return cluster.isPresent() ? Optional.of(cluster.get().status()) : Optional.empty();
     }
 }

@@ -7,7 +7,7 @@
  * <p>This package combines the subpackages into a lab, which has a name, a cache directory, hosts, at most one
  * cluster, and an inventory. The subpackages are {@code process} (local commands), {@code release} (etcd archives),
  * {@code host} (Docker, image, network, hosts), {@code kubeadm} (etcd run by a kubelet), {@code cluster} (members,
- * configuration, certificates, faults) and {@code load} (the load client).
+ * configuration, certificates, faults), {@code load} (the load client) and {@code twin} (copies of production).
  */
 @NullMarked
 package dev.rappel.lab;

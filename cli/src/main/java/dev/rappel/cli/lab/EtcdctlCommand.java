@@ -35,7 +35,7 @@ final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
     @Override
     public Integer call() throws Failure, InterruptedException {
         LocalCommand.Result result =
-                LabLifecycle.ofThisUser().open(lab.name()).requireCluster().etcdctl(arguments.toArray(String[]::new));
+                LabLifecycle.ofThisUser().open(lab.name()).etcdctl(arguments.toArray(String[]::new));
         PrintWriter out = spec.commandLine().getOut();
         out.print(result.out());
         out.flush();

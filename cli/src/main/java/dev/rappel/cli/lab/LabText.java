@@ -6,6 +6,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.twin.Twin;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +20,10 @@ final class LabText {
         out.println("lab "
                 + lab.name()
                 + ": "
-                + lab.cluster().map(c -> describe(c.spec())).orElse("hosts only")
+                + lab.cluster()
+                        .map(c -> describe(c.spec()))
+                        .or(() -> lab.twin().map(Twin::description))
+                        .orElse("hosts only")
                 + (lab.patroniHosts().isEmpty() ? "" : ", with Patroni"));
         out.println();
         TextTable table = new TextTable("host", "address", "user", "container");

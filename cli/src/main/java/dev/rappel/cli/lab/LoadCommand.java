@@ -5,9 +5,7 @@ import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.RunningLab;
-import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.load.ClientPemFiles;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.LoadSnapshot;
@@ -81,7 +79,7 @@ final class LoadCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         Duration time = LabOptionParser.time("--for", duration);
         RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
-        new MemberReachabilityCheck(runningLab.name(), runningLab.requireCluster()).check();
+        new MemberReachabilityCheck(runningLab).check();
         Reports reports;
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
             reports = run(runningLab, time, view.progress());
@@ -109,23 +107,16 @@ final class LoadCommand implements Callable<Integer> {
         }
     }
 
-    private LoadSpec load(LabCluster cluster) {
-        LoadSpec load =
-                LoadSpec.of(cluster.clientUrls()).threads(writers, readers).keepKeys(keep);
-        load = rate == null ? load : load.perSecond(rate);
-        return cluster.pki().isPresent()
-                ? load.tls(ClientPemFiles.mutual(
-                        cluster.pki().get().ca(),
-                        cluster.pki().get().client(),
-                        cluster.pki().get().clientKey()))
-                : load;
+    private LoadSpec load(RunningLab runningLab) throws Failure {
+        LoadSpec load = runningLab.loadSpec().threads(writers, readers).keepKeys(keep);
+        return rate == null ? load : load.perSecond(rate);
     }
 
     private Reports run(RunningLab runningLab, Duration time, ProgressListener progress)
             throws Failure, InterruptedException {
         List<LabHost> databases = runningLab.patroniHosts();
         Optional<RowCounter> rows = databases.isEmpty() ? Optional.empty() : Optional.of(RowCounter.start(databases));
-        try (LoadClient client = LoadClient.start(load(runningLab.requireCluster()))) {
+        try (LoadClient client = LoadClient.start(load(runningLab))) {
             watch(
                     runningLab,
                     time,

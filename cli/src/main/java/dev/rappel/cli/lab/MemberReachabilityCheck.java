@@ -1,12 +1,13 @@
 package dev.rappel.cli.lab;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.cluster.LabCluster;
-import dev.rappel.lab.cluster.LabMember;
+import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.LabMemberStatus;
+import dev.rappel.lab.twin.Twin;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
  * Checks that this machine can reach a lab's members. Without this check, every request of a load test would fail and
  * the report would not say why.
  */
-record MemberReachabilityCheck(String lab, LabCluster cluster) {
+record MemberReachabilityCheck(RunningLab runningLab) {
     private static final int CONNECT_MILLIS = 1_000;
 
     /**
@@ -22,10 +23,12 @@ record MemberReachabilityCheck(String lab, LabCluster cluster) {
      * effect of losing the others.
      */
     void check() throws Failure, InterruptedException {
-        if (cluster.members().stream().anyMatch(MemberReachabilityCheck::isOpen)) {
+        if (runningLab.loadSpec().endpoints().stream().anyMatch(MemberReachabilityCheck::isOpen)) {
             return;
         }
-        List<LabMemberStatus> members = cluster.status().members();
+        String lab = runningLab.name();
+        List<LabMemberStatus> members = runningLab.clusterStatus().orElseThrow().members();
+        String unit = runningLab.twin().map(Twin::firstUnit).orElse("etcd");
         if (members.stream().anyMatch(member -> member.answer().isPresent())) {
             throw Failure.of(Failure.Kind.UNREACHABLE, "this machine cannot reach the members of lab " + lab)
                     .why("the members respond on their own hosts but do not accept connections from this machine")
@@ -44,12 +47,12 @@ record MemberReachabilityCheck(String lab, LabCluster cluster) {
                         + lab
                         + " "
                         + members.getFirst().member().name()
-                        + " 'sudo systemctl start --no-block etcd'");
+                        + " 'sudo systemctl start --no-block " + unit + "'");
     }
 
-    private static boolean isOpen(LabMember member) {
+    private static boolean isOpen(URI endpoint) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(member.address(), LabMember.CLIENT_PORT), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), CONNECT_MILLIS);
             return true;
         } catch (IOException e) {
             return false;

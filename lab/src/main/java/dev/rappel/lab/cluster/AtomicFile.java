@@ -11,16 +11,16 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** Writes local files atomically, through a temporary file and a rename. */
-final class AtomicFile {
+public final class AtomicFile {
     private AtomicFile() {}
 
     /** Writes a world-readable file. */
-    static void writePublic(Path file, String text) throws Failure {
+    public static void writePublic(Path file, String text) throws Failure {
         save(file, text, "rw-r--r--");
     }
 
     /** Writes a file that is never readable by anyone but its owner. */
-    static void writeSecret(Path file, String text) throws Failure {
+    public static void writeSecret(Path file, String text) throws Failure {
         save(file, text, "rw-------");
     }
 

@@ -13,6 +13,7 @@ import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -31,6 +33,7 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -42,6 +45,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  * <p>Certificates are encoded by BouncyCastle but signed by the JDK, so no security provider needs to be registered.
  */
 public final class CertificateAuthority {
+    private static final String SERVER_AUTH = KeyPurposeId.id_kp_serverAuth.getId();
+    private static final String CLIENT_AUTH = KeyPurposeId.id_kp_clientAuth.getId();
     private static final Duration VALIDITY = Duration.ofDays(3650);
     private static final X500Principal NAME = new X500Principal("CN=etcd-ca");
 
@@ -117,7 +122,8 @@ public final class CertificateAuthority {
         return directory.resolve("client-key.pem");
     }
 
-    String caText() throws Failure {
+    /** Returns the CA certificate as PEM. */
+    public String caText() throws Failure {
         return pem(certificate);
     }
 
@@ -140,25 +146,52 @@ public final class CertificateAuthority {
      * @param keyPair the subject's key pair
      */
     public Identity issue(String commonName, List<String> names, KeyPair keyPair) throws Failure {
+        List<String> usages = names.isEmpty() ? List.of(CLIENT_AUTH) : List.of(SERVER_AUTH, CLIENT_AUTH);
+        return issue(new X500Principal("CN=" + commonName), names, usages, keyPair);
+    }
+
+    /**
+     * Issues a certificate.
+     *
+     * @param usages the OIDs of the extended key usages; empty for no restriction
+     */
+    public Identity issue(X500Principal subject, List<String> names, List<String> usages, KeyPair keyPair)
+            throws Failure {
         try {
             var ids = new JcaX509ExtensionUtils();
-            JcaX509v3CertificateBuilder builder = builder(new X500Principal("CN=" + commonName), keyPair, clock);
+            JcaX509v3CertificateBuilder builder = builder(subject, keyPair, clock);
             builder.addExtension(
                     Extension.keyUsage,
                     true,
                     new KeyUsage(
-                            format == KeyFormat.PKCS1
+                            keyPair.getPublic() instanceof RSAKey
                                     ? KeyUsage.digitalSignature | KeyUsage.keyEncipherment
                                     : KeyUsage.digitalSignature));
-            builder.addExtension(Extension.extendedKeyUsage, false, purposes(!names.isEmpty()));
+            if (!usages.isEmpty()) {
+                builder.addExtension(Extension.extendedKeyUsage, false, purposes(usages));
+            }
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(
                     Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(certificate));
             if (!names.isEmpty()) {
-                builder.addExtension(Extension.subjectAlternativeName, false, subjectAltNames(names));
+                // RFC 5280 requires the extension to be critical if the subject is empty.
+                builder.addExtension(
+                        Extension.subjectAlternativeName, subject.getName().isEmpty(), subjectAltNames(names));
             }
             return new Identity(pem(signed(builder, format, key)), KeyPem.of(format, keyPair));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw generationFailure(e);
+        }
+    }
+
+    /** Returns a revocation list without entries, in DER, which every etcd version reads. */
+    public byte[] emptyRevocationList() throws Failure {
+        try {
+            return new JcaX509v2CRLBuilder(NAME, Date.from(clock.instant()))
+                    .setNextUpdate(Date.from(clock.instant().plus(VALIDITY)))
+                    .build(new JcaContentSignerBuilder(KeyPem.signature(format)).build(key.getPrivate()))
+                    .getEncoded();
+        } catch (IOException | OperatorCreationException e) {
             throw generationFailure(e);
         }
     }
@@ -209,11 +242,10 @@ public final class CertificateAuthority {
         return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     }
 
-    private static ExtendedKeyUsage purposes(boolean server) {
-        return new ExtendedKeyUsage(
-                server
-                        ? new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}
-                        : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth});
+    private static ExtendedKeyUsage purposes(List<String> oids) {
+        return new ExtendedKeyUsage(oids.stream()
+                .map(oid -> KeyPurposeId.getInstance(new ASN1ObjectIdentifier(oid)))
+                .toArray(KeyPurposeId[]::new));
     }
 
     private static GeneralNames subjectAltNames(List<String> names) {

@@ -14,12 +14,12 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /** Generates private keys and encodes them as PEM in a {@link KeyFormat}. */
-final class KeyPem {
+public final class KeyPem {
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     private KeyPem() {}
 
-    static KeyPair newKeyFor(KeyFormat format) {
+    public static KeyPair newKeyFor(KeyFormat format) {
         try {
             KeyPairGenerator generator;
             switch (format) {
@@ -47,7 +47,7 @@ final class KeyPem {
         };
     }
 
-    static String of(KeyFormat format, KeyPair pair) {
+    public static String of(KeyFormat format, KeyPair pair) {
         PrivateKey key = pair.getPrivate();
         PrivateKeyInfo info = PrivateKeyInfo.getInstance(key.getEncoded());
         try {
@@ -64,7 +64,7 @@ final class KeyPem {
         }
     }
 
-    static String pem(String label, byte[] der) {
+    public static String pem(String label, byte[] der) {
         return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, LINES.encodeToString(der), label);
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Queries a member's status from its own host. */
-final class MemberProbe {
+public final class MemberProbe {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
@@ -67,7 +67,8 @@ final class MemberProbe {
                 placed.member(), unit, lines.size() < 3 ? Optional.empty() : answer(lines.get(1), lines.get(2)));
     }
 
-    static Optional<LabMemberStatus.Answer> answer(String version, String status) {
+    /** Parses the /version response and the JSON output of {@code etcdctl endpoint status}. */
+    public static Optional<LabMemberStatus.Answer> answer(String version, String status) {
         try {
             JsonNode versions = JSON.readTree(version);
             JsonNode endpointStatus = JSON.readTree(status).path(0).path("Status");

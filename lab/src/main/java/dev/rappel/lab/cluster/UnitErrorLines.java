@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
  * Extracts the journal lines that explain why a unit fails to start. etcd logs the cause once,
  * followed by a page of usage text or twenty routine log lines.
  */
-final class UnitErrorLines {
+public final class UnitErrorLines {
     private static final Pattern ROUTINE = Pattern.compile("\"level\":\"(info|debug)\"");
 
     /** Messages that systemd itself logs when the unit starts or stops. */
-    private static final Pattern START = Pattern.compile("Starting etcd\\.service.*");
+    private static final Pattern START = Pattern.compile("Starting \\S+\\.service.*");
 
     private static final Pattern SYSTEMD_MESSAGE =
-            Pattern.compile("(etcd\\.service: |Started |Starting |Stopp|Failed to (start|attach) ).*");
+            Pattern.compile("(\\S+\\.service: |Started |Starting |Stopp|Failed to (start|attach) ).*");
 
     private UnitErrorLines() {}
 
@@ -26,7 +26,7 @@ final class UnitErrorLines {
      * @return the lines before any usage text, excluding info and debug messages, or the last log lines if no such
      *     lines exist
      */
-    static List<String> extract(List<String> lines, int maxLines) {
+    public static List<String> extract(List<String> lines, int maxLines) {
         List<String> run = lastRun(lines);
         List<String> relevant =
                 run.stream().filter(line -> !ROUTINE.matcher(line).find()).toList();

@@ -7,6 +7,13 @@ import java.util.List;
 
 /** Creates and starts the Docker container of a host. */
 final class HostContainer {
+    /** The command of a host that has a boot script. The first boot deletes /etc/rappel-lab, so it is copied. */
+    static final List<String> BOOT_SCRIPT_COMMAND = List.of(
+            "sh",
+            "-ec",
+            "[ -e /usr/sbin/rappel-boot ] || cp /etc/rappel-lab/boot /usr/sbin/rappel-boot;"
+                    + " sh /usr/sbin/rappel-boot; exec /usr/sbin/rappel-init");
+
     private HostContainer() {}
 
     /**

@@ -9,6 +9,10 @@ import java.util.regex.Pattern;
 /** Validates lab names and host specs. */
 final class HostSpecCheck {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
+
+    /** The name of a host that is named after a real one. */
+    static final Pattern COPIED_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}");
+
     private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,30}");
     private static final Set<String> SHELLS = Set.of("/bin/bash", "/bin/sh", "/usr/bin/fish");
 
@@ -25,12 +29,16 @@ final class HostSpecCheck {
     }
 
     static void check(List<HostSpec> specs) throws Failure {
+        check(specs, NAME);
+    }
+
+    static void check(List<HostSpec> specs, Pattern hostName) throws Failure {
         if (specs.isEmpty() || specs.size() > MAX_HOSTS) {
             throw usage("a lab must have 1 to " + MAX_HOSTS + " hosts, not " + specs.size());
         }
         Set<String> seen = new HashSet<>();
         for (HostSpec spec : specs) {
-            if (!NAME.matcher(spec.name()).matches()) {
+            if (!hostName.matcher(spec.name()).matches()) {
                 throw usage("\"" + spec.name() + "\" is not a valid host name");
             }
             if (!seen.add(spec.name())) {

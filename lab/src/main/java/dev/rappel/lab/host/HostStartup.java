@@ -7,6 +7,7 @@ import dev.rappel.lab.process.ProgressListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -25,11 +26,19 @@ final class HostStartup {
     private final CacheDirectory cache;
     private final String lab;
     private final List<HostSpec> specs;
+    private final Optional<Isolation> isolation;
     private final ProgressListener progress;
     private final LabDirectory directory;
     private final String attempt = UUID.randomUUID().toString();
 
-    HostStartup(DockerCli docker, CacheDirectory cache, String lab, List<HostSpec> specs, ProgressListener progress) {
+    HostStartup(
+            DockerCli docker,
+            CacheDirectory cache,
+            String lab,
+            List<HostSpec> specs,
+            Optional<Isolation> isolation,
+            ProgressListener progress) {
+        this.isolation = isolation;
         this.docker = docker;
         this.cache = cache;
         this.lab = lab;
@@ -53,7 +62,7 @@ final class HostStartup {
         try {
             // Creating the network claims the lab name, because Docker rejects duplicate network
             // names.
-            LabNetwork network = LabNetwork.make(docker, lab, attempt);
+            LabNetwork network = LabNetwork.make(docker, lab, attempt, isolation);
             try (var step = progress.start("booting " + specs.size() + " hosts")) {
                 LabHosts hosts = boot(image, network);
                 succeeded = true;
@@ -118,7 +127,7 @@ final class HostStartup {
             planned.add(new Planned(host, spec.options()));
         }
         directory.write(directory.sshConfig(), SshClientFiles.config(directory, hosts));
-        each(planned, p -> seed(p, network));
+        each(planned, p -> seed(p, network, hosts));
         StringBuilder known = new StringBuilder();
         for (LabHost host : hosts) {
             for (String type : FirstBootFiles.KEY_TYPES) {
@@ -160,12 +169,25 @@ final class HostStartup {
 
     private record Planned(LabHost host, HostOptions options) {}
 
-    private void seed(Planned planned, LabNetwork network) throws Failure, InterruptedException {
+    private void seed(Planned planned, LabNetwork network, List<LabHost> hosts) throws Failure, InterruptedException {
         FirstBootFiles.make(
                 directory, planned.host().name(), FirstBootScript.script(planned.options(), network.gateway()));
+        if (isolation.isPresent()) {
+            directory.write(
+                    directory.seed(planned.host().name()).resolve("boot"),
+                    isolation
+                            .get()
+                            .bootScript(planned.host(), hosts, network.gateway())
+                            .text());
+        }
     }
 
     private List<String> container(String image, LabNetwork network, Planned planned, List<LabHost> neighbours) {
-        return HostContainer.createArguments(image, lab, network, planned.host(), planned.options(), neighbours);
+        List<String> arguments = new ArrayList<>(
+                HostContainer.createArguments(image, lab, network, planned.host(), planned.options(), neighbours));
+        if (isolation.isPresent()) {
+            arguments.addAll(HostContainer.BOOT_SCRIPT_COMMAND);
+        }
+        return arguments;
     }
 }

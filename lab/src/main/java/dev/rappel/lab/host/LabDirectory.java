@@ -30,6 +30,10 @@ public record LabDirectory(String lab, Path path) {
         return path.resolve("id_ed25519");
     }
 
+    public Path inventory() {
+        return path.resolve("inventory.yml");
+    }
+
     public Path knownHosts() {
         return path.resolve("known_hosts");
     }

@@ -5,6 +5,7 @@ import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,21 @@ public final class LabHosts {
             throws Failure, InterruptedException {
         HostSpecCheck.checkLab(lab);
         HostSpecCheck.check(specs);
-        return new HostStartup(docker, cache, lab, specs, progress).run();
+        return new HostStartup(docker, cache, lab, specs, Optional.empty(), progress).run();
+    }
+
+    /** Like {@link #up}, for an isolated lab. Its host names may also contain capitals, dots and underscores. */
+    public static LabHosts upIsolated(
+            DockerCli docker,
+            CacheDirectory cache,
+            String lab,
+            List<HostSpec> specs,
+            Isolation isolation,
+            ProgressListener progress)
+            throws Failure, InterruptedException {
+        HostSpecCheck.checkLab(lab);
+        HostSpecCheck.check(specs, HostSpecCheck.COPIED_NAME);
+        return new HostStartup(docker, cache, lab, specs, Optional.of(isolation), progress).run();
     }
 
     /**
@@ -158,6 +173,24 @@ public final class LabHosts {
                         .help("hosts: "
                                 + String.join(
                                         ", ", all.stream().map(LabHost::name).toList())));
+    }
+
+    /** Returns this machine's address in the lab's network. */
+    public String gateway() throws Failure, InterruptedException {
+        return LabNetwork.of(docker, directory.lab())
+                .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "lab " + directory.lab() + " has no network"))
+                .gateway();
+    }
+
+    /** Whether Docker reports the lab's network as internal, and every host as attached to no other network. */
+    public boolean isOnInternalNetwork() throws Failure, InterruptedException {
+        String network = LabNetwork.nameFor(directory.lab());
+        List<String> inspect = new ArrayList<>(
+                List.of("inspect", "--format", "{{range $name, $_ := .NetworkSettings.Networks}}{{$name}}{{end}}"));
+        all.forEach(host -> inspect.add(host.container()));
+        return docker.text("network", "inspect", "--format", "{{.Internal}}", network)
+                        .equals("true")
+                && docker.lines(inspect.toArray(String[]::new)).equals(Collections.nCopies(all.size(), network));
     }
 
     public LabDirectory directory() {

@@ -40,8 +40,12 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
      *
      * @param attempt see {@link DockerLabels#ATTEMPT}
      */
-    static LabNetwork make(DockerCli docker, String lab, String attempt) throws Failure, InterruptedException {
+    static LabNetwork make(DockerCli docker, String lab, String attempt, Optional<Isolation> isolation)
+            throws Failure, InterruptedException {
         List<Ipv4Subnet> taken = taken(docker);
+        for (String address : isolation.map(Isolation::reservedAddresses).orElse(List.of())) {
+            Ipv4Subnet.of(address).ifPresent(taken::add);
+        }
         String last = "";
         int tries = 0;
         for (Ipv4Subnet candidate : Ipv4Subnet.candidates()) {
@@ -51,7 +55,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
             if (tries++ == MAX_ATTEMPTS) {
                 break;
             }
-            LocalCommand.Result result = create(docker, lab, attempt, candidate);
+            LocalCommand.Result result = create(docker, lab, attempt, candidate, isolation.isPresent());
             if (result.ok()) {
                 return new LabNetwork(nameFor(lab), candidate);
             }
@@ -79,13 +83,15 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
                 : Optional.empty();
     }
 
-    private static LocalCommand.Result create(DockerCli docker, String lab, String attempt, Ipv4Subnet subnet)
+    private static LocalCommand.Result create(
+            DockerCli docker, String lab, String attempt, Ipv4Subnet subnet, boolean internal)
             throws Failure, InterruptedException {
         return docker.command(
                         "network",
                         "create",
                         "--driver",
                         "bridge",
+                        "--internal=" + internal,
                         "--subnet",
                         subnet.toString(),
                         "--gateway",

@@ -8,8 +8,8 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
-import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
 import java.time.Duration;
@@ -33,9 +33,10 @@ final class ClusterChannel implements AutoCloseable {
     private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
 
     private final ManagedChannel channel;
+    private final AuthSession session;
     private final Duration deadline;
 
-    ClusterChannel(List<URI> endpoints, Optional<SslContext> tls, Duration deadline) {
+    ClusterChannel(List<URI> endpoints, Optional<SslContext> tls, Optional<EtcdLogin> login, Duration deadline) {
         this.deadline = deadline;
         // This scheme selects jetcd's resolver, which accepts multiple addresses.
         String target = endpoints.stream().map(EndpointChannel::address).collect(joining(",", "ip:///", ""));
@@ -45,6 +46,7 @@ final class ClusterChannel implements AutoCloseable {
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .directExecutor()
                 .build();
+        this.session = new AuthSession(channel, login);
     }
 
     CompletableFuture<PutResponse> put(String key, byte[] value) {
@@ -52,45 +54,30 @@ final class ClusterChannel implements AutoCloseable {
                 .setKey(ByteString.copyFromUtf8(key))
                 .setValue(ByteString.copyFrom(value))
                 .build();
-        Answer<PutResponse> response = new Answer<>();
-        stub().put(request, response);
-        return response.future;
+        return session.call(deadline, authenticated -> {
+            UnaryResponse<PutResponse> response = new UnaryResponse<>();
+            stub(authenticated).put(request, response);
+            return response.future();
+        });
     }
 
     /** Performs a linearizable read of one key. */
     CompletableFuture<RangeResponse> get(String key) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        Answer<RangeResponse> response = new Answer<>();
-        stub().range(request, response);
-        return response.future;
+        return session.call(deadline, authenticated -> {
+            UnaryResponse<RangeResponse> response = new UnaryResponse<>();
+            stub(authenticated).range(request, response);
+            return response.future();
+        });
     }
 
-    private KVGrpc.KVStub stub() {
-        return KVGrpc.newStub(channel).withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
+    private KVGrpc.KVStub stub(Channel authenticated) {
+        return KVGrpc.newStub(authenticated).withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override
     public void close() {
         channel.shutdownNow();
-    }
-
-    private static final class Answer<A> implements StreamObserver<A> {
-        final CompletableFuture<A> future = new CompletableFuture<>();
-
-        @Override
-        public void onNext(A response) {
-            boolean _ = future.complete(response);
-        }
-
-        @Override
-        public void onError(Throwable thrown) {
-            boolean _ = future.completeExceptionally(thrown);
-        }
-
-        @Override
-        public void onCompleted() {
-            // A unary call is already complete after onNext.
-        }
     }
 }

@@ -30,10 +30,16 @@ final class EndpointChannel implements AutoCloseable {
 
     private final URI endpoint;
     private final ManagedChannel channel;
+    private final AuthSession session;
 
     EndpointChannel(URI endpoint, Optional<SslContext> tls) {
+        this(endpoint, tls, Optional.empty());
+    }
+
+    EndpointChannel(URI endpoint, Optional<SslContext> tls, Optional<EtcdLogin> login) {
         this.endpoint = endpoint;
         this.channel = channel("dns:///" + address(endpoint), tls).build();
+        this.session = new AuthSession(channel, login);
     }
 
     /** Returns {@code host:port} for use in a gRPC target. */
@@ -57,9 +63,11 @@ final class EndpointChannel implements AutoCloseable {
     }
 
     EndpointStatus status(Duration deadline) {
-        StatusResponse response = MaintenanceGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                .status(StatusRequest.getDefaultInstance());
+        StatusResponse response = session.callBlocking(
+                deadline,
+                authenticated -> MaintenanceGrpc.newBlockingStub(authenticated)
+                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                        .status(StatusRequest.getDefaultInstance()));
         return new EndpointStatus(
                 response.getHeader().getMemberId(),
                 response.getLeader(),
@@ -69,18 +77,25 @@ final class EndpointChannel implements AutoCloseable {
 
     /** Performs a linearizable read from {@code from} (inclusive) to {@code to} (exclusive). */
     RangeResponse range(ByteString from, ByteString to, Duration deadline) {
-        return KVGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                .range(RangeRequest.newBuilder().setKey(from).setRangeEnd(to).build());
+        return session.callBlocking(
+                deadline,
+                authenticated -> KVGrpc.newBlockingStub(authenticated)
+                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                        .range(RangeRequest.newBuilder()
+                                .setKey(from)
+                                .setRangeEnd(to)
+                                .build()));
     }
 
     void delete(ByteString from, ByteString to, Duration deadline) {
-        var _ = KVGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                .deleteRange(DeleteRangeRequest.newBuilder()
-                        .setKey(from)
-                        .setRangeEnd(to)
-                        .build());
+        var _ = session.callBlocking(
+                deadline,
+                authenticated -> KVGrpc.newBlockingStub(authenticated)
+                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                        .deleteRange(DeleteRangeRequest.newBuilder()
+                                .setKey(from)
+                                .setRangeEnd(to)
+                                .build()));
     }
 
     /** Resets gRPC's reconnect backoff, so that an unavailable member is retried immediately. */

@@ -60,10 +60,12 @@ public final class LoadClient implements AutoCloseable {
         }
         List<EndpointChannel> channels = new ArrayList<>();
         for (URI endpoint : spec.endpoints()) {
-            channels.add(new EndpointChannel(endpoint, tls));
+            channels.add(new EndpointChannel(endpoint, tls, spec.login()));
         }
         LoadClient started = new LoadClient(
-                new LoadRunContext(spec), new ClusterChannel(spec.endpoints(), tls, spec.callDeadline()), channels);
+                new LoadRunContext(spec),
+                new ClusterChannel(spec.endpoints(), tls, spec.login(), spec.callDeadline()),
+                channels);
         boolean ok = false;
         try {
             started.begin();

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  *
  * @param endpoints the members' client URLs, either all {@code http://…} or all {@code https://…}
  * @param tls the TLS files, present if and only if the endpoints use {@code https}
+ * @param login the user to authenticate as; empty without authentication, or if the certificate names the user
  * @param writers the number of writer threads
  * @param readers the number of threads doing linearizable reads
  * @param callDeadline the timeout for each call
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
 public record LoadSpec(
         List<URI> endpoints,
         Optional<ClientPemFiles> tls,
+        Optional<EtcdLogin> login,
         int writers,
         int readers,
         Duration callDeadline,
@@ -55,6 +57,7 @@ public record LoadSpec(
         return new LoadSpec(
                 endpoints,
                 Optional.empty(),
+                Optional.empty(),
                 4,
                 2,
                 Duration.ofSeconds(5),
@@ -69,6 +72,10 @@ public record LoadSpec(
 
     public LoadSpec tls(ClientPemFiles files) {
         return with(draft -> draft.tls = Optional.of(files));
+    }
+
+    public LoadSpec login(EtcdLogin user) {
+        return with(draft -> draft.login = Optional.of(user));
     }
 
     public LoadSpec threads(int writing, int reading) {
@@ -119,6 +126,7 @@ public record LoadSpec(
     private static final class Draft {
         private final List<URI> endpoints;
         private Optional<ClientPemFiles> tls;
+        private Optional<EtcdLogin> login;
         private int writers;
         private int readers;
         private Duration callDeadline;
@@ -133,6 +141,7 @@ public record LoadSpec(
         Draft(LoadSpec from) {
             endpoints = from.endpoints;
             tls = from.tls;
+            login = from.login;
             writers = from.writers;
             readers = from.readers;
             callDeadline = from.callDeadline;
@@ -149,6 +158,7 @@ public record LoadSpec(
             return new LoadSpec(
                     endpoints,
                     tls,
+                    login,
                     writers,
                     readers,
                     callDeadline,

@@ -62,6 +62,15 @@ public final class LocalCommand {
 
         /** A file redirected to standard input. */
         record File(Path path) implements Input {}
+
+        /** Content that is produced while the process reads it. */
+        record Streamed(InputWriter writer) implements Input {}
+    }
+
+    /** Writes a command's standard input. */
+    @FunctionalInterface
+    public interface InputWriter {
+        void writeTo(OutputStream out) throws IOException, Failure;
     }
 
     /** The exit status and complete output of a command, decoded as UTF-8. */
@@ -117,6 +126,11 @@ public final class LocalCommand {
         return new LocalCommand(words, environment, directory, deadline, new Input.File(file), onLine);
     }
 
+    /** Streams standard input from a writer. If the writer throws a {@link Failure}, so does {@link #run}. */
+    public LocalCommand input(InputWriter writer) {
+        return new LocalCommand(words, environment, directory, deadline, new Input.Streamed(writer), onLine);
+    }
+
     public LocalCommand input(String text) {
         return input(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -155,7 +169,8 @@ public final class LocalCommand {
                     CompletableFuture.supplyAsync(() -> read(process.getInputStream()), readers);
             CompletableFuture<String> err =
                     CompletableFuture.supplyAsync(() -> read(process.getErrorStream()), readers);
-            CompletableFuture<Void> in = CompletableFuture.runAsync(() -> write(process.getOutputStream()), readers);
+            CompletableFuture<Optional<Failure>> in =
+                    CompletableFuture.supplyAsync(() -> write(process.getOutputStream()), readers);
             boolean exited = false;
             try {
                 exited = process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS);
@@ -164,7 +179,10 @@ public final class LocalCommand {
                     kill(process);
                 }
             }
-            in.join();
+            Optional<Failure> inputFailure = in.join();
+            if (inputFailure.isPresent()) {
+                throw inputFailure.get();
+            }
             Result result = new Result(words, process.waitFor(), out.join(), err.join());
             if (!exited) {
                 throw Failure.of(Failure.Kind.FAILED, "timed out waiting for " + words.getFirst())
@@ -205,14 +223,19 @@ public final class LocalCommand {
         return text.toString();
     }
 
-    private void write(OutputStream stream) {
+    private Optional<Failure> write(OutputStream stream) {
         try (stream) {
             if (input instanceof Input.Bytes bytesInput) {
                 stream.write(bytesInput.bytes);
+            } else if (input instanceof Input.Streamed(InputWriter writer)) {
+                writer.writeTo(stream);
             }
+            return Optional.empty();
         } catch (IOException e) {
             // A process need not read its input. Real errors show in the exit status.
-            return;
+            return Optional.empty();
+        } catch (Failure e) {
+            return Optional.of(e);
         }
     }
 

@@ -137,7 +137,7 @@ public final class Bundle {
         }
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         copy(path, offset, blob, json);
-        return ManifestJson.read(json.toByteArray());
+        return ManifestJson.read(json.toByteArray(), Manifest.class);
     }
 
     private static Failure damaged(Path path, Exception e) {

@@ -3,6 +3,7 @@ package dev.rappel.lab.twin;
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,9 +14,14 @@ import javax.security.auth.x500.X500Principal;
  *
  * @param subject the distinguished name in RFC 2253 format
  * @param extendedKeyUsages the OIDs; empty if the certificate does not restrict its usage
+ * @param rsaKey whether the key is RSA, which decides the cipher suites that can be used
  */
 public record CertificateProfile(
-        String subject, List<String> dnsNames, List<String> ipAddresses, List<String> extendedKeyUsages) {
+        String subject,
+        List<String> dnsNames,
+        List<String> ipAddresses,
+        List<String> extendedKeyUsages,
+        boolean rsaKey) {
     private static final Integer DNS_NAME = 2;
     private static final Integer IP_ADDRESS = 7;
 
@@ -34,7 +40,8 @@ public record CertificateProfile(
                 certificate.getSubjectX500Principal().getName(),
                 alternativeNames(certificate, DNS_NAME),
                 alternativeNames(certificate, IP_ADDRESS),
-                Objects.requireNonNullElse(certificate.getExtendedKeyUsage(), List.of()));
+                Objects.requireNonNullElse(certificate.getExtendedKeyUsage(), List.of()),
+                certificate.getPublicKey() instanceof RSAKey);
     }
 
     private static List<String> alternativeNames(X509Certificate certificate, Integer type)

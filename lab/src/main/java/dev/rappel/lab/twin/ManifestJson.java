@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** Converts a manifest to and from JSON. The field names are those of the records. */
+/** Converts a manifest, or a record that contains one, to and from JSON. The field names are those of the records. */
 final class ManifestJson {
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -32,16 +32,16 @@ final class ManifestJson {
 
     private ManifestJson() {}
 
-    static byte[] write(Manifest manifest) throws IOException {
-        return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest);
+    static byte[] write(Record value) throws IOException {
+        return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(value);
     }
 
-    static Manifest read(byte[] json) throws IOException {
-        Manifest manifest = JSON.readValue(json, Manifest.class);
-        if (manifest == null) {
+    static <T extends Record> T read(byte[] json, Class<T> type) throws IOException {
+        T value = JSON.readValue(json, type);
+        if (value == null) {
             throw new IOException("the manifest is empty");
         }
-        return manifest;
+        return value;
     }
 
     private static final class InstantReader extends JsonDeserializer<Instant> {

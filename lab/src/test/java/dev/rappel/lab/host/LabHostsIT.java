@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -162,7 +163,7 @@ final class LabHostsIT {
 
     @Test
     void what_a_killed_start_left_is_named_and_removed() throws Exception {
-        LabNetwork.make(docker, LAB, "another attempt");
+        LabNetwork.make(docker, LAB, "another attempt", Optional.empty());
 
         assertThatThrownBy(() -> up(HostSpec.standard("n1")))
                 .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.help()).contains("lab down --name hosts-it"));

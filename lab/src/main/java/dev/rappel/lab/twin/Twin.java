@@ -1,0 +1,140 @@
+package dev.rappel.lab.twin;
+
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.cluster.ClusterStatus;
+import dev.rappel.lab.host.LabDirectory;
+import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.host.LabHosts;
+import dev.rappel.lab.load.ClientPemFiles;
+import dev.rappel.lab.load.LoadSpec;
+import dev.rappel.lab.process.LocalCommand;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A running copy of a production cluster. It is a lab, and is removed like one. */
+public final class Twin {
+    private final LabDirectory directory;
+    private final List<TwinMember> members;
+    private final TwinMetadata metadata;
+
+    Twin(LabDirectory directory, List<TwinMember> members, TwinMetadata metadata) {
+        this.directory = directory;
+        this.members = members;
+        this.metadata = metadata;
+    }
+
+    /** Opens the twin on these hosts; empty if they are an ordinary lab's. */
+    public static Optional<Twin> open(LabHosts hosts) throws Failure {
+        Optional<TwinMetadata> metadata = TwinMetadata.load(hosts.directory());
+        return metadata.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Twin(hosts.directory(), TwinMember.of(metadata.get().manifest(), hosts), metadata.get()));
+    }
+
+    /** Returns the lab's name. */
+    public String name() {
+        return directory.lab();
+    }
+
+    public String description() {
+        Manifest manifest = metadata.manifest();
+        return "twin of an etcd %s cluster, captured at %s"
+                .formatted(manifest.version(), manifest.capturedAt().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    public Path inventory() {
+        return directory.inventory();
+    }
+
+    public List<String> inventoryNames() {
+        return members.stream().map(TwinMember::name).toList();
+    }
+
+    /** Returns the first member's unit. */
+    public String firstUnit() {
+        return members.getFirst().unit();
+    }
+
+    /**
+     * Returns the voters' client URLs for this machine. The members still advertise production's URLs, so a client
+     * must not replace these with those from the member list, as etcd's auto-sync does.
+     */
+    public List<URI> clientUrls() {
+        return voters().map(TwinMember::outerUrl).toList();
+    }
+
+    /** Returns the CA and the client certificate for {@link #clientUrls}; empty without TLS. */
+    public Optional<ClientPemFiles> clientFiles() {
+        return members.stream().anyMatch(member -> member.endpoint().url().isTls())
+                ? Optional.of(TwinPki.clientFiles(directory.path()))
+                : Optional.empty();
+    }
+
+    /** Returns the default load, with the twin's endpoints and credentials. */
+    public LoadSpec loadSpec() {
+        LoadSpec plain = LoadSpec.of(clientUrls());
+        LoadSpec load = clientFiles().map(plain::tls).orElse(plain);
+        return metadata.login().map(load::login).orElse(load);
+    }
+
+    /** Returns what the twin could not reproduce, as one line each. */
+    public List<String> differences() {
+        return metadata.differences();
+    }
+
+    /** Queries all members. Unresponsive members are included in the result. */
+    public ClusterStatus status() throws Failure, InterruptedException {
+        return new ClusterStatus(Parallel.untilFailure(
+                members, member -> member.probe(metadata.login()).status()));
+    }
+
+    /**
+     * Runs etcdctl against the voters, on the first voter's host whose unit is active.
+     *
+     * @throws Failure if no voter is active; etcdctl's own errors are returned in the result
+     */
+    public LocalCommand.Result etcdctl(String... args) throws Failure, InterruptedException {
+        for (TwinMember member : voters().toList()) {
+            if (member.host()
+                    .exec("systemctl is-active --quiet \"$1\"", member.unit())
+                    .ok()) {
+                List<MemberUrl> reachable = voters().filter(voter -> voter.equals(member)
+                                || !voter.endpoint().address().isLoopbackAddress())
+                        .map(voter -> voter.endpoint().url())
+                        .toList();
+                return member.etcdctl(reachable, metadata.login(), List.of(args))
+                        .within(TwinBuilder.DEFAULT_TIMEOUT)
+                        .run();
+            }
+        }
+        throw Failure.of(Failure.Kind.FAILED, "no member of the twin is active")
+                .help("rappel lab status --name " + name());
+    }
+
+    /** Returns the log lines that explain why a member is down. */
+    public List<String> journal(String inventoryName) throws Failure, InterruptedException {
+        return member(inventoryName).journal();
+    }
+
+    public LabHost host(String inventoryName) throws Failure {
+        return member(inventoryName).host();
+    }
+
+    private Stream<TwinMember> voters() {
+        return members.stream().filter(member -> !member.captured().learner());
+    }
+
+    private TwinMember member(String inventoryName) throws Failure {
+        return members.stream()
+                .filter(member -> member.name().equals(inventoryName))
+                .findFirst()
+                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "the twin has no host " + inventoryName)
+                        .help("hosts: " + String.join(", ", inventoryNames())));
+    }
+}

@@ -1,0 +1,24 @@
+# shellcheck shell=sh
+# Creates production's accounts and extracts its files from standard input. A file that the lab's image already has
+# is kept, so that a bundle cannot replace the shell or the isolation; its path is printed.
+# Arguments: the service's user, lines of "USER UID GROUP GID", then the paths of the files.
+set -eu
+service_user=$1 accounts=$2
+shift 2
+
+echo "$accounts" | while read -r user uid group gid; do
+    [ "$group" = "$gid" ] || getent group "$group" >/dev/null || groupadd --non-unique --gid "$gid" "$group"
+    if [ "$user" != "$uid" ] && ! getent passwd "$user" >/dev/null; then
+        getent group "$group" >/dev/null || groupadd --gid "$gid" "group$gid"
+        useradd --system --non-unique --uid "$uid" --gid "$group" --no-create-home --shell /usr/sbin/nologin "$user"
+    fi
+    # Supplementary groups are not captured, but may be how the service reads its keys.
+    if [ "$gid" != 0 ] && getent group "$group" >/dev/null && getent passwd "$service_user" >/dev/null; then
+        usermod --append --groups "$group" "$service_user"
+    fi
+done
+
+for path; do
+    if [ -e "$path" ] && [ ! -d "$path" ]; then printf '%s\n' "$path"; fi
+done
+tar -x -p -f - -C / --absolute-names --skip-old-files
