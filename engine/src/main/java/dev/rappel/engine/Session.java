@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.HostSorter;
 import dev.rappel.engine.plan.LearnedValues;
+import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Planner;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.StrategyHostSorter;
@@ -29,9 +30,11 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
      * @param values the values known on each host after planning
      * @param speaks whether a run would print messages even if it changes nothing
      */
-    public record Planned(List<PlayPlan> plays, LearnedValues values, boolean speaks) {
+    public record Planned(
+            List<PlayPlan> plays, LearnedValues values, boolean speaks, List<ObservedResult> observedResults) {
         public Planned {
             plays = List.copyOf(plays);
+            observedResults = List.copyOf(observedResults);
         }
     }
 
@@ -53,7 +56,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         List<PlayPlan> plays = planner.plan(playbooks);
         return calls.reopenReversedChanges(plays)
                 ? plan(playbooks, order, unreachable)
-                : new Planned(plays, planner.learnedValues(), planner.printsMessages());
+                : new Planned(plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults());
     }
 
     /**

@@ -5,25 +5,32 @@ import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunOptions;
-import dev.rappel.cli.terminal.BlockedPlanText;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.report.BlockedPlanText;
+import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
+import dev.rappel.engine.report.ResultText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.value.Value;
 import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
@@ -117,25 +124,70 @@ final class PlanAndRun {
 
     private ExitCode run(PlanCreation.Result.Created made, Duration reconnect) throws Failure, InterruptedException {
         Plan plan = made.plan();
-        if (!output.json()) {
-            PlanText text = new PlanText(OutputCapabilities.out(secrets()), work.verbose(), ZoneId.systemDefault());
+        OutputSanitizer style = OutputCapabilities.out(secrets());
+        PlanText text = new PlanText(style, work.verbose(), ZoneId.systemDefault());
+        boolean noOp = plan.outcomes().allMatch(PlanAndRun::isNoOp);
+        boolean printsResults = made.printsMessages() || plan.request().task().isPresent();
+        // With nothing to approve, the plan would only print the results a second time.
+        boolean resultsOnly = !work.verbose()
+                && !output.json()
+                && (noOp ? printsResults : plan.isReadOnly() && (plan.blocked() || !needsApproval(plan)));
+        if (!output.json() && !resultsOnly) {
             output.text(text.lines(plan, made.took()));
             output.text(List.of(text.end(plan, Optional.empty())));
         }
         if (plan.blocked()) {
-            throw BlockedPlanText.of(plan);
+            throw refusal(made, resultsOnly, style);
         }
-        boolean printsResults = made.printsMessages() || plan.request().task().isPresent();
-        if (!printsResults && !output.json() && plan.outcomes().allMatch(PlanAndRun::isNoOp)) {
+        if (noOp && !printsResults && !output.json()) {
             return ExitCode.DONE; // a run would only repeat the same checks
         }
         suggest(List.of());
-        if (!isApproved(plan)) {
+        if (needsApproval(plan) && !confirm()) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
                     .why("nothing was touched");
         }
-        Event.RunEnded ended = new RunExecution(output, work.verbose(), interruption(), reconnect).run(made);
+        RunExecution execution = new RunExecution(output, work.verbose(), interruption(), reconnect);
+        Event.RunEnded ended = resultsOnly ? execution.runForResults(made) : execution.run(made);
+        if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {
+            output.text(List.of(text.end(plan, Optional.empty())));
+        }
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
+    }
+
+    /** Prints what a blocked read-only playbook has found, which is often the answer, and returns the refusal. */
+    private Failure refusal(PlanCreation.Result.Created made, boolean resultsOnly, OutputSanitizer style) {
+        BlockedPlanText blocked = new BlockedPlanText(made.plan());
+        if (resultsOnly) {
+            output.text(ResultText.withoutRun(style, made.plan(), observedEvents(made)));
+            suggest(List.of());
+            return blocked.failure();
+        } else if (!output.json()) {
+            return blocked.refusal();
+        }
+        if (made.plan().isReadOnly()) {
+            EventJson json = new EventJson(secrets());
+            observedEvents(made).forEach(event -> output.line(json.write(event)));
+        }
+        return blocked.refusalWithCauses();
+    }
+
+    private static List<Event> observedEvents(PlanCreation.Result.Created made) {
+        Plan plan = made.plan();
+        List<Event> events = new ArrayList<>();
+        for (ObservedResult observed : made.observedResults()) {
+            String title = plan.plays()
+                    .get(observed.play())
+                    .tasks()
+                    .get(observed.task())
+                    .title();
+            Event.TaskPlace place =
+                    new Event.TaskPlace(observed.play(), observed.task(), observed.iteration(), observed.host(), title);
+            events.add(new Event.ResultKnown(
+                    plan.made(), place, observed.result(), new Value.MapValue(new LinkedHashMap<>())));
+            events.add(new Event.Message(plan.made(), place, observed.message(), 0));
+        }
+        return events;
     }
 
     private SignalHandling interruption() {
@@ -146,12 +198,12 @@ final class PlanAndRun {
         return outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped;
     }
 
-    /** Asks for approval, unless the plan changes nothing. */
-    private boolean isApproved(Plan plan) throws Failure, InterruptedException {
-        boolean harmless = !plan.changes() && plan.outcomes().noneMatch(PlannedOutcome.Later.class::isInstance);
-        if (runOptions.yes() || harmless) {
-            return true;
-        }
+    /** Whether the plan may change something and was not approved in advance. */
+    private boolean needsApproval(Plan plan) {
+        return !runOptions.yes() && plan.outcomes().anyMatch(PlannedOutcome::mayChange);
+    }
+
+    private boolean confirm() throws Failure, InterruptedException {
         Optional<Console> console = output.json() ? Optional.empty() : TerminalQuestions.terminal();
         if (console.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan requires approval")

@@ -12,7 +12,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Formats the state of a recorded run.
@@ -37,13 +36,13 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                         + run.start().by()));
         if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
-            lines.addAll(new RunSummaryText(style, Set.of()).hosts(run.hosts()));
+            lines.addAll(new RunSummaryText(style).hosts(run.hosts()));
             lines.add("");
             run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
             lines.add(
                     style.paint(TextStyle.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
         } else {
-            lines.addAll(new RunSummaryText(style, Set.of()).lines(run.summary(zone)));
+            lines.addAll(new RunSummaryText(style).lines(run.summary(zone)));
         }
         return lines;
     }

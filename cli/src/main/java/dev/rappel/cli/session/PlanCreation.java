@@ -9,6 +9,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.MissingLocalFileCheck;
+import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.OfflineTaskCheck;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -51,6 +52,7 @@ public final class PlanCreation implements AutoCloseable {
                 Plan plan,
                 LearnedValues learnedValues,
                 boolean printsMessages,
+                List<ObservedResult> observedResults,
                 PlaybookSession session,
                 Duration took,
                 boolean coversAllHosts)
@@ -163,6 +165,7 @@ public final class PlanCreation implements AutoCloseable {
                 planned.plan(),
                 planned.learnedValues(),
                 planned.printsMessages(),
+                planned.observedResults(),
                 opened,
                 Duration.ofNanos(System.nanoTime() - start),
                 unreachable.isEmpty());

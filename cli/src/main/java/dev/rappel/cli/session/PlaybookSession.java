@@ -7,6 +7,7 @@ import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.LearnedValues;
+import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
@@ -78,7 +79,8 @@ public record PlaybookSession(
     }
 
     /** A plan and the values learned on each host while planning. */
-    record Planned(Plan plan, LearnedValues learnedValues, boolean printsMessages) {}
+    record Planned(
+            Plan plan, LearnedValues learnedValues, boolean printsMessages, List<ObservedResult> observedResults) {}
 
     /** Connects to all hosts, and returns the failure for each unreachable one. */
     SequencedMap<String, Failure> connect() throws InterruptedException {
@@ -138,7 +140,8 @@ public record PlaybookSession(
                         calls.resumeState(),
                         false),
                 planned.values(),
-                planned.speaks());
+                planned.speaks(),
+                planned.observedResults());
     }
 
     Session engine() {

@@ -12,7 +12,11 @@ import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.report.AdHocResultView;
+import dev.rappel.engine.report.EventText;
+import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlainRunView;
+import dev.rappel.engine.report.ResultText;
+import dev.rappel.engine.report.RunText;
 import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.Prompter;
 import dev.rappel.engine.run.RunSettings;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /** Executes a run, writing its journal and debug log and displaying its progress. */
 public final class RunExecution {
@@ -43,19 +48,32 @@ public final class RunExecution {
         this.reconnect = reconnect;
     }
 
+    /** Runs the plan and logs what it does. */
     public Event.RunEnded run(PlanCreation.Result.Created made) throws Failure {
+        return run(made, style -> new EventText(style, verbose));
+    }
+
+    /** Runs a plan that changes nothing, and prints only its results. */
+    public Event.RunEnded runForResults(PlanCreation.Result.Created made) throws Failure {
+        return run(made, ResultText::new);
+    }
+
+    private Event.RunEnded run(PlanCreation.Result.Created made, Function<OutputSanitizer, RunText> format)
+            throws Failure {
         KnownSecrets secrets = output.secrets();
+        OutputSanitizer style = OutputCapabilities.out(secrets);
+        RunText text = format.apply(style);
+        EventListener plain = output.json() ? jsonListener() : new PlainRunView(style, text, output.out());
         Path directory =
                 StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
         // The view needs the runner for background status, but must be created first.
         List<PlanRunner> running = new CopyOnWriteArrayList<>();
         Optional<LiveRunView> live = output.json()
                 ? Optional.empty()
-                : LiveRunView.open(
-                        OutputCapabilities.out(secrets), verbose, () -> backgroundStatus(running), plainListener());
+                : LiveRunView.open(style, text, () -> backgroundStatus(running), plain);
         try (DebugLog _ = DebugLog.open(directory.resolve("debug.log"), secrets);
                 Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
-            PlanRunner runner = runner(made, directory, journal, live);
+            PlanRunner runner = runner(made, directory, journal, live, plain);
             running.add(runner);
             signals.trackUnfinished(runner::unfinishedChanges);
             return runner.run(made.plan(), made.session().loaded().playbooks());
@@ -70,7 +88,11 @@ public final class RunExecution {
     }
 
     private PlanRunner runner(
-            PlanCreation.Result.Created made, Path directory, Journal journal, Optional<LiveRunView> live) {
+            PlanCreation.Result.Created made,
+            Path directory,
+            Journal journal,
+            Optional<LiveRunView> live,
+            EventListener plain) {
         PlaybookSession session = made.session();
         String name = directory.getFileName().toString();
         Prompter prompter = output.json()
@@ -78,7 +100,7 @@ public final class RunExecution {
                 : TerminalQuestions.terminal()
                         .<Prompter>map(console -> new TerminalPrompter(console, output.out(), live))
                         .orElse(Prompter.NON_INTERACTIVE);
-        EventListener view = live.<EventListener>map(l -> l).orElseGet(this::plainListener);
+        EventListener view = live.<EventListener>map(l -> l).orElse(plain);
         boolean printsResults = made.plan().request().task().isPresent() && !output.json();
         return session.engine()
                 .runner(
@@ -94,22 +116,19 @@ public final class RunExecution {
                                 reconnect));
     }
 
-    private EventListener plainListener() {
-        if (output.json()) {
-            EventJson json = new EventJson(output.secrets());
-            return new EventListener() {
-                @Override
-                public void on(Event event) {
-                    output.line(json.write(event));
-                }
+    private EventListener jsonListener() {
+        EventJson json = new EventJson(output.secrets());
+        return new EventListener() {
+            @Override
+            public void on(Event event) {
+                output.line(json.write(event));
+            }
 
-                @Override
-                public boolean showsOutput() {
-                    return verbose;
-                }
-            };
-        }
-        return new PlainRunView(OutputCapabilities.out(output.secrets()), verbose, output.out());
+            @Override
+            public boolean showsOutput() {
+                return verbose;
+            }
+        };
     }
 
     private static String localHostName() {

@@ -3,8 +3,8 @@ package dev.rappel.cli.terminal;
 import dev.rappel.cli.progress.LiveLines;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
-import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.report.RunText;
 import java.io.IOError;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
 
     private final Terminal terminal;
     private final Display display;
-    private final EventText text;
+    private final RunText text;
     private final OutputSanitizer style;
     private final Supplier<Map<String, String>> backgroundStatus;
     private final SequencedMap<Event.TaskPlace, RunningTask> running = new LinkedHashMap<>();
@@ -57,12 +57,12 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     LiveRunView(
             Terminal terminal,
             OutputSanitizer style,
-            boolean verbose,
+            RunText text,
             Supplier<Map<String, String>> backgroundStatus,
             EventListener fallback) {
         this.terminal = terminal;
         this.display = new Display(terminal, false);
-        this.text = new EventText(style, verbose);
+        this.text = text;
         this.style = style;
         this.backgroundStatus = backgroundStatus;
         this.fallback = fallback;
@@ -78,7 +78,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
      */
     public static Optional<LiveRunView> open(
             OutputSanitizer style,
-            boolean verbose,
+            RunText text,
             Supplier<Map<String, String>> backgroundStatus,
             EventListener fallback) {
         if (TerminalQuestions.terminal().isEmpty() || OutputCapabilities.isDumb()) {
@@ -92,7 +92,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
                     .systemOutput(TerminalBuilder.SystemOutput.SysOut)
                     .nativeSignals(false)
                     .build();
-            return Optional.of(new LiveRunView(terminal, style, verbose, backgroundStatus, fallback));
+            return Optional.of(new LiveRunView(terminal, style, text, backgroundStatus, fallback));
         } catch (IOException | IllegalStateException e) {
             return Optional.empty();
         }

@@ -3,7 +3,10 @@ package dev.rappel.cli.terminal;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
+import java.io.IOException;
 import java.nio.charset.Charset;
+import org.jline.terminal.spi.SystemStream;
+import org.jline.terminal.spi.TerminalProvider;
 import picocli.CommandLine.Help.Ansi;
 
 /** The capabilities of standard output and standard error. */
@@ -14,7 +17,11 @@ public final class OutputCapabilities {
     private OutputCapabilities() {}
 
     public static OutputSanitizer out(KnownSecrets secrets) {
-        return new OutputSanitizer(detect("stdout.encoding"), secrets);
+        TerminalCapabilities plain = detect("stdout.encoding");
+        int columns = terminalColumns();
+        return new OutputSanitizer(
+                columns > 0 ? new TerminalCapabilities(plain.colour(), plain.charset(), columns, true) : plain,
+                secrets);
     }
 
     public static OutputSanitizer err(KnownSecrets secrets) {
@@ -33,6 +40,18 @@ public final class OutputCapabilities {
         Charset charset = Charset.forName(System.getProperty(encoding, "UTF-8"));
         boolean colour = Ansi.AUTO.enabled() && (!isDumb() || System.getenv(FORCE) != null);
         return new TerminalCapabilities(colour, charset, WIDTH);
+    }
+
+    /** Returns the width of the terminal on standard output; 0 or less if there is none or it has no size. */
+    private static int terminalColumns() {
+        if (TerminalQuestions.terminal().isEmpty()) {
+            return 0;
+        }
+        try {
+            return TerminalProvider.load("ffm").systemStreamWidth(SystemStream.Output);
+        } catch (IOException | RuntimeException | LinkageError unsupported) {
+            return 0;
+        }
     }
 
     /** Whether the terminal lacks cursor control. */

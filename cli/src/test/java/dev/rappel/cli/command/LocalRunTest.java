@@ -103,6 +103,47 @@ final class LocalRunTest {
     }
 
     @Test
+    void a_read_only_playbook_prints_its_result_once_even_if_it_is_blocked() throws Exception {
+        write("site.yml", """
+            - hosts: localhost
+              tasks:
+                - debug: {msg: "NAME  SIZE\\n   a     1"}
+                - {name: Healthy, assert: {that: "state == 'up'", fail_msg: it is down}}
+            """);
+
+        assertThat(rappel(directory, "run", "site.yml", "-e", "state=up"))
+                .as(output)
+                .isZero();
+        assertThat(output).isEqualTo("NAME  SIZE\n   a     1\n");
+
+        assertThat(rappel(directory, "run", "site.yml", "-e", "state=down")).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(output)
+                .startsWith("NAME  SIZE\n   a     1\nrappel: Healthy\n")
+                .containsOnlyOnce("it is down");
+
+        assertThat(rappel(directory, "run", "site.yml", "-e", "state=down", "--json"))
+                .isEqualTo(ExitCode.REFUSED.number());
+        assertThat(output)
+                .containsSubsequence(
+                        "\"event\":\"result\"", "\"event\":\"message\"", "\"event\":\"failed\"", "it is down");
+    }
+
+    @Test
+    void a_failing_exec_prints_the_output_once() throws Exception {
+        rappel(
+                directory,
+                "exec",
+                "localhost",
+                "-m",
+                "shell",
+                "-a",
+                "echo $((6 * 7))out; echo $((6 * 7))err >&2; exit 3",
+                "-y");
+
+        assertThat(output).containsOnlyOnce("42out").containsOnlyOnce("42err").contains("rc=3");
+    }
+
+    @Test
     void no_log_hides_the_content_of_a_copied_file() throws Exception {
         Files.writeString(directory.resolve("token"), "hunter2");
         Files.writeString(directory.resolve("site.yml"), """

@@ -3,6 +3,7 @@ package dev.rappel.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
@@ -49,7 +50,7 @@ final class LiveRunViewTest {
     private LiveRunView view(Line line) {
         OutputSanitizer style =
                 new OutputSanitizer(new TerminalCapabilities(false, StandardCharsets.UTF_8, 100), new KnownSecrets());
-        return new LiveRunView(line, style, false, Map::of, plain::add);
+        return new LiveRunView(line, style, new EventText(style, false), Map::of, plain::add);
     }
 
     @Test

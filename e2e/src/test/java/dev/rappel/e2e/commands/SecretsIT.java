@@ -157,7 +157,7 @@ final class SecretsIT {
             """.formatted(SECRETS.getFirst(), "x".repeat(143)));
         LocalCommand.Result run =
                 site.rappel("run", "--yes", "blocked.yml", "-i", "hosts.yml").run();
-        assertThat(run.err()).contains("nothing was touched", "not •••", "xxx");
+        assertThat(run.out() + run.err()).contains("not •••", "xxx");
         assertThat(run.out() + run.err()).doesNotContain(SECRETS.getFirst().substring(0, 5));
     }
 

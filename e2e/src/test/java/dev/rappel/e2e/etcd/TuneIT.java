@@ -143,7 +143,7 @@ final class TuneIT {
         assertThat(succeeds("run", "-e", "tune=heartbeat", "-e", "etcd_heartbeat=150"))
                 .contains("the disk of etcd2 is slow")
                 .contains("longer timeouts do not fix a slow disk")
-                .contains("0 changed");
+                .containsAnyOf("0 changed", "No changes.");
         HostFaults.undo(roll.host("etcd2"), disk);
     }
 

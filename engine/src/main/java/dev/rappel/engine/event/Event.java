@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
@@ -136,13 +137,21 @@ public sealed interface Event {
 
     /**
      * @param receipt present for the last act of a change that modifies the host
+     * @param outcome what the act did, if its module has reported that
      */
     record ActEnded(
-            Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took, Optional<Receipt> receipt)
+            Instant at,
+            TaskPlace place,
+            int number,
+            Act act,
+            boolean remedy,
+            Duration took,
+            Optional<Receipt> receipt,
+            Optional<String> outcome)
             implements Event {
         /** Creates the event for an act that is not the last of its change. */
         public ActEnded(Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took) {
-            this(at, place, number, act, remedy, took, Optional.empty());
+            this(at, place, number, act, remedy, took, Optional.empty(), Optional.empty());
         }
     }
 
@@ -165,6 +174,9 @@ public sealed interface Event {
      */
     record ResultKnown(Instant at, TaskPlace place, Value.MapValue result, Value.MapValue facts) implements Event {}
 
+    /**
+     * @param note the false condition of a skipped task, the summary of a failure, or else what the task has verified
+     */
     record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took) implements Event {}
 
     /** A task has failed on a host. A rollback of the host follows. */
@@ -215,9 +227,16 @@ public sealed interface Event {
     record Sampled(Instant at, String name, Value.MapValue figures) implements Event {}
 
     /** A background task has ended; {@code saw} holds its final measurements. */
-    record BackgroundEnded(Instant at, String name, Value.MapValue saw, List<String> summary) implements Event {
+    record BackgroundEnded(
+            Instant at, String name, Value.MapValue saw, List<String> summary, Optional<SummaryTable> table)
+            implements Event {
         public BackgroundEnded {
             summary = List.copyOf(summary);
+        }
+
+        /** Creates the event for a task whose summary is not a table. */
+        public BackgroundEnded(Instant at, String name, Value.MapValue saw, List<String> summary) {
+            this(at, name, saw, summary, Optional.empty());
         }
     }
 

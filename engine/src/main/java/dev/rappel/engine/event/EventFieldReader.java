@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.ActJson;
 import dev.rappel.engine.plan.Plan;
@@ -158,6 +159,17 @@ record EventFieldReader(JsonNode node) {
                         rollback.inputs(),
                         rollback.texts("dropped"),
                         rollback.optionalText("hosts_variable")));
+    }
+
+    Optional<SummaryTable> table(String field) {
+        return Optional.ofNullable(node.get(field))
+                .map(EventFieldReader::new)
+                .map(table -> new SummaryTable(
+                        table.objects("columns")
+                                .map(column -> new SummaryTable.Column(column.text("heading"), column.bool("numeric")))
+                                .toList(),
+                        table.objects("rows").map(row -> row.texts("cells")).toList(),
+                        table.text("legend")));
     }
 
     private List<RollbackRecipe.Input> inputs() {

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.ActJson;
 import dev.rappel.engine.plan.Plan;
@@ -220,6 +221,23 @@ final class EventFieldWriter {
                         .texts("dropped", known.dropped())
                         .text("hosts_variable", known.hostsVariable())
                         .node()));
+        return this;
+    }
+
+    EventFieldWriter table(String field, Optional<SummaryTable> table) {
+        table.ifPresent(known -> {
+            ObjectNode object = node.putObject(field);
+            ArrayNode columns = object.putArray("columns");
+            known.columns()
+                    .forEach(column ->
+                            columns.addObject().put("heading", column.heading()).put("numeric", column.numeric()));
+            ArrayNode rows = object.putArray("rows");
+            known.rows()
+                    .forEach(row -> rows.add(new EventFieldWriter(secrets, journal)
+                            .texts("cells", row)
+                            .node()));
+            object.set("legend", values.text(known.legend()));
+        });
         return this;
     }
 

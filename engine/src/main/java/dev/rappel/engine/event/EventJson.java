@@ -107,6 +107,7 @@ public final class EventJson {
                         .act("act", e.act())
                         .mark("remedy", e.remedy())
                         .seconds("took", e.took())
+                        .text("outcome", e.outcome())
                         .receipt(e.receipt());
             case Event.ActRefused e ->
                 to.event("act_refused", e).place(e.place()).number("number", e.number());
@@ -150,7 +151,8 @@ public final class EventJson {
                 to.event("beside_ended", e)
                         .text("name", e.name())
                         .value("saw", e.saw())
-                        .texts("summary", e.summary());
+                        .texts("summary", e.summary())
+                        .table("table", e.table());
             case Event.JournalBroken e -> to.event("journal_broken", e).text("why", e.why());
             case Event.RunEnded e ->
                 to.event("run_ended", e)
@@ -225,7 +227,8 @@ public final class EventJson {
                         e.act("act"),
                         e.bool("remedy"),
                         e.seconds("took"),
-                        e.receipt());
+                        e.receipt(),
+                        e.optionalText("outcome"));
             case "act_refused" -> new Event.ActRefused(at, e.place(), e.count("number"));
             case "result" -> new Event.ResultKnown(at, e.place(), e.fields("result"), e.fields("facts"));
             case "task_ended" ->
@@ -248,7 +251,8 @@ public final class EventJson {
             case "stopping" -> new Event.StopRequested(at);
             case "host_lost" -> new Event.HostLost(at, e.text("host"), e.failure("failure"));
             case "sample" -> new Event.Sampled(at, e.text("name"), e.fields("figures"));
-            case "beside_ended" -> new Event.BackgroundEnded(at, e.text("name"), e.fields("saw"), e.texts("summary"));
+            case "beside_ended" ->
+                new Event.BackgroundEnded(at, e.text("name"), e.fields("saw"), e.texts("summary"), e.table("table"));
             case "journal_broken" -> new Event.JournalBroken(at, e.text("why"));
             case "run_ended" ->
                 new Event.RunEnded(

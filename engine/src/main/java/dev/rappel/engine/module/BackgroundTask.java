@@ -1,6 +1,8 @@
 package dev.rappel.engine.module;
 
 import dev.rappel.engine.value.Value;
+import java.util.List;
+import java.util.Optional;
 
 /** A task that runs in the background until the run ends, such as an availability probe. */
 public interface BackgroundTask {
@@ -30,5 +32,10 @@ public interface BackgroundTask {
     Value.MapValue end();
 
     /** Returns a human-readable summary. Called after {@link #end}. */
-    java.util.List<String> summary();
+    List<String> summary();
+
+    /** Returns the summary as a table, if it is one. Called after {@link #end}. */
+    default Optional<SummaryTable> table() {
+        return Optional.empty();
+    }
 }

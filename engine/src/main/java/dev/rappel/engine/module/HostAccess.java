@@ -121,6 +121,13 @@ public interface HostAccess {
     default void reportProgress(String what) {}
 
     /**
+     * Reports what the current act did, with the actual values, such as {@code leadership h1 → h2}. The log and the
+     * report show it instead of the act's subject and description. Outside of an act that changes something, it
+     * reports what the task has verified. A later call replaces an earlier one.
+     */
+    default void reportOutcome(String what) {}
+
+    /**
      * Asks the service guards to check the members that the current act has interrupted. An act that waits for the
      * host's services calls this on each poll.
      *

@@ -53,6 +53,12 @@ public record Plan(
         return outcomes().anyMatch(PlannedOutcome::changes);
     }
 
+    /** Whether no task can modify a host, whatever state it finds. */
+    public boolean isReadOnly() {
+        return !changes()
+                && plays.stream().flatMap(play -> play.tasks().stream()).allMatch(TaskPlan::readOnly);
+    }
+
     /** Whether any task is blocked, in which case a run is refused. */
     public boolean blocked() {
         return outcomes().anyMatch(PlannedOutcome.Blocked.class::isInstance);

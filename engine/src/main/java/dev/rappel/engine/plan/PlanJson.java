@@ -142,6 +142,9 @@ public final class PlanJson {
         node.set("title", texts.text(task.title()));
         node.put("module", task.module());
         node.set("where", texts.text(task.where()));
+        if (task.readOnly()) {
+            node.put("read_only", true);
+        }
         if (!task.follows().isEmpty()) {
             ArrayNode follows = node.putArray("follows");
             task.follows()
@@ -291,6 +294,7 @@ public final class PlanJson {
                 text(node, "title"),
                 text(node, "module"),
                 text(node, "where"),
+                node.path("read_only").asBoolean(),
                 each(
                         node.path("follows"),
                         f -> new TaskPlan.Followed(

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.LocalFileWriter;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RunAs;
@@ -53,6 +54,8 @@ public final class Planner {
 
     /** The calls of the current play that interrupt or start something, by host. */
     private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls = new ConcurrentHashMap<>();
+
+    private final List<ObservedResult> observedResults = new ArrayList<>();
 
     private volatile boolean changes;
     private volatile boolean unpredictable;
@@ -198,6 +201,7 @@ public final class Planner {
             hostPlans.add(new TaskPlan.HostPlan(
                     executors.get(i),
                     own.stream().map(PlannedCallResult::outcome).toList()));
+            recordMessages(play, task, number, executor.name(), own);
             List<Value.MapValue> results =
                     own.stream().flatMap(t -> t.result().stream()).toList();
             boolean kept = new TaskEvaluation(play, task, executor, values.bindings(executor.name())).keepsRegistered();
@@ -220,11 +224,27 @@ public final class Planner {
                 title(task, executors),
                 task.module().name(),
                 task.span().at(),
+                hostIterations.stream().noneMatch(HostIterations::mayChangeHost),
                 FollowUps.followedBy(plays, number),
                 executors.stream()
                         .filter(host -> calls.isChangedEarlier(task, host))
                         .toList(),
                 hostPlans);
+    }
+
+    private void recordMessages(Play play, Task task, int number, String host, List<PlannedCallResult> iterations) {
+        boolean secret =
+                task.register().filter(play.names().secrets()::contains).isPresent();
+        for (int i = 0; i < iterations.size(); i++) {
+            PlannedCallResult call = iterations.get(i);
+            if (call.outcome() instanceof PlannedOutcome.Same(Optional<String> message) && message.isPresent()) {
+                // A task with `no_log` prints no message of its own.
+                Value.MapValue result = call.result()
+                        .filter(_ -> call.printsMessage() && !secret)
+                        .orElseGet(ModuleCall::nothing);
+                observedResults.add(new ObservedResult(plays.size() - 1, number, i, host, message.get(), result));
+            }
+        }
     }
 
     /** Notifies the task's handlers if it may report a change. Returns its iterations, blocked if that fails. */
@@ -280,8 +300,10 @@ public final class Planner {
      * A task's iterations for one host.
      *
      * @param acts the acts, by the host that they run on
+     * @param mayChangeHost whether any iteration is of a kind that can modify a host
      */
-    private record HostIterations(List<PlannedCallResult> iterations, Map<String, List<PrecedingAct>> acts) {}
+    private record HostIterations(
+            List<PlannedCallResult> iterations, Map<String, List<PrecedingAct>> acts, boolean mayChangeHost) {}
 
     private HostIterations planIterations(
             Play play,
@@ -293,22 +315,22 @@ public final class Planner {
             boolean afterChanges)
             throws Failure, InterruptedException {
         Host host = inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
-        HostIterations all = new HostIterations(new ArrayList<>(), new HashMap<>());
+        List<PlannedCallResult> results = new ArrayList<>();
+        Map<String, List<PrecedingAct>> acts = new HashMap<>();
+        boolean mayChangeHost = false;
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
-            NameBindings learned = all.iterations().isEmpty()
+            NameBindings learned = results.isEmpty()
                     ? values.bindings(name)
                     : TaskEvaluation.withPreviousResult(
-                            task,
-                            values.bindings(name),
-                            all.iterations().getLast().result());
+                            task, values.bindings(name), results.getLast().result());
             CallResolution resolved = iteration.prepare(learned);
             TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(learned));
             PlannedCallResult call = switch (resolved) {
                 case CallResolution.Ready<?, ?> ready
                 when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready ->
-                    ready(ready, evaluation, partitions, prefetched, afterChanges, all.acts());
+                    ready(ready, evaluation, partitions, prefetched, afterChanges, acts);
                 case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
                 case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
                 case CallResolution.Invalid(var diagnostic) ->
@@ -324,18 +346,18 @@ public final class Planner {
                     && DisruptionPlanner.Call.isRelevant(outcome.acts())) {
                 disruptingCalls
                         .computeIfAbsent(name, _ -> new ArrayList<>())
-                        .add(new DisruptionPlanner.Call(number, all.iterations().size(), ready, outcome.acts()));
+                        .add(new DisruptionPlanner.Call(number, results.size(), ready, outcome.acts()));
             }
             if (call.outcome() instanceof PlannedOutcome.Later && mayChangeHost(task, resolved)) {
-                all.acts()
-                        .computeIfAbsent(name, _ -> new ArrayList<>())
+                acts.computeIfAbsent(name, _ -> new ArrayList<>())
                         .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
             }
             recordLocalWrites(evaluation, resolved, call.outcome());
             recordResult(task, name, call);
-            all.iterations().add(call);
+            results.add(call);
+            mayChangeHost |= mayChangeHost(task, resolved);
         }
-        return all;
+        return new HostIterations(results, acts, mayChangeHost);
     }
 
     private void recordLocalWrites(TaskEvaluation evaluation, CallResolution call, PlannedOutcome outcome) {
@@ -432,6 +454,11 @@ public final class Planner {
     /** Whether any task prints a message from the playbook's author. */
     public boolean printsMessages() {
         return printsMessages;
+    }
+
+    /** Returns the messages that are known without a run, in the order of their tasks. */
+    public List<ObservedResult> observedResults() {
+        return List.copyOf(observedResults);
     }
 
     /** Returns the values on each host after planning, for display. */

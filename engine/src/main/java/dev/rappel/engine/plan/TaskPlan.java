@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param title the task's name, rendered if it is the same on all hosts, or the module's name
  * @param module the module's name
  * @param where {@code file:line:column}
+ * @param readOnly whether the task cannot modify any host, whatever state it finds
  * @param follows the earlier tasks whose {@code changed} result this task tests
  * @param changedEarlier the hosts that it changed in the run being resumed
  * @param hostPlans the outcomes on each host that runs it, in the play's order
@@ -20,6 +21,7 @@ public record TaskPlan(
         String title,
         String module,
         String where,
+        boolean readOnly,
         List<Followed> follows,
         List<String> changedEarlier,
         List<HostPlan> hostPlans) {
@@ -34,7 +36,7 @@ public record TaskPlan(
 
     /** Creates a plan for a task that does not depend on another task's changes. */
     public TaskPlan(int number, String title, String module, String where, List<HostPlan> hostPlans) {
-        this(number, title, module, where, List.of(), List.of(), hostPlans);
+        this(number, title, module, where, false, List.of(), List.of(), hostPlans);
     }
 
     /**
@@ -64,7 +66,7 @@ public record TaskPlan(
     }
 
     TaskPlan withHostPlans(List<HostPlan> others) {
-        return new TaskPlan(number, title, module, where, follows, changedEarlier, others);
+        return new TaskPlan(number, title, module, where, readOnly, follows, changedEarlier, others);
     }
 
     /** The outcomes on a host; none if the task was not planned there. */

@@ -7,8 +7,10 @@ import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,19 +33,37 @@ public final class AdHocResultView implements EventListener {
 
     @Override
     public void on(Event event) {
+        if (event instanceof Event.TaskFailed failed) {
+            // The evidence of a failed result is the end of its output.
+            boolean hasResult = showResult(failed.at(), failed.place());
+            view.on(
+                    hasResult
+                            ? new Event.TaskFailed(
+                                    failed.at(),
+                                    failed.place(),
+                                    failed.failure().evidence(List.of()))
+                            : failed);
+            return;
+        }
         view.on(event);
         switch (event) {
             case Event.Message message -> shown.add(message.place());
             case Event.Output output -> shown.add(output.place());
             case Event.ResultKnown known -> results.put(known.place(), known.result());
             case Event.TaskEnded ended -> {
-                Value.MapValue result = results.remove(ended.place());
-                if (!shown.remove(ended.place()) && result != null) {
-                    view.on(new Event.Message(ended.at(), ended.place(), text(result), 0));
-                }
+                boolean _ = showResult(ended.at(), ended.place());
             }
             default -> {}
         }
+    }
+
+    /** Shows the task's result unless the view has shown its output; returns whether the task has a result. */
+    private boolean showResult(Instant at, Event.TaskPlace place) {
+        Value.MapValue result = results.remove(place);
+        if (!shown.remove(place) && result != null) {
+            view.on(new Event.Message(at, place, text(result), 0));
+        }
+        return result != null;
     }
 
     private String text(Value.MapValue result) {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.GuardVerdict;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 /**
  * Orders the output of concurrent hosts by their position in the batch, so that identical runs print identical logs.
  * The first host's lines are printed immediately, and the other hosts' lines are buffered until the task has finished
- * on all hosts.
+ * on all hosts. Once a guard makes the hosts take turns, their order matters, and nothing is buffered any more.
  */
 final class BatchOrderedLines {
     /** The buffered lines of a batch's current task, by host position. */
@@ -45,17 +46,31 @@ final class BatchOrderedLines {
             case Event.TaskStarted(var _, Event.TaskPlace place) -> concat(onTaskStarted(place), newLines);
             case Event.TaskEnded(var _, Event.TaskPlace place, var _, var _, var _) -> buffer(place.host(), newLines);
             case Event.Message(var _, Event.TaskPlace place, var _, var _) -> buffer(place.host(), newLines);
+            case Event.GuardAsked asked
+            when asked.verdict() instanceof GuardVerdict.Allowed allowed && allowed.exclusive() ->
+                concat(stopBuffering(asked.place().host()), newLines);
             case Event.GuardAsked(var _, Event.TaskPlace place, var _, var _) -> buffer(place.host(), newLines);
             case Event.BatchEnded batch -> {
                 List<String> before = release(batch.hosts());
                 batch.hosts().forEach(byHost::remove);
                 yield concat(before, newLines);
             }
+            case Event.TaskFailed failed ->
+                concat(release(List.of(failed.place().host())), newLines);
             case Event.UndoStarted(var _, String host, int _) -> concat(release(List.of(host)), newLines);
             case Event.HostLost(var _, String host, var _) -> concat(release(List.of(host)), newLines);
             case Event.BackgroundEnded _, Event.RunEnded _ -> concat(release(List.copyOf(byHost.keySet())), newLines);
             default -> newLines;
         };
+    }
+
+    private List<String> stopBuffering(String host) {
+        Held held = byHost.get(host);
+        if (held == null) {
+            return List.of();
+        }
+        held.hosts.forEach(byHost::remove);
+        return held.release();
     }
 
     private List<String> onTaskStarted(Event.TaskPlace place) {

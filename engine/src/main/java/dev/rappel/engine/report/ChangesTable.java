@@ -74,7 +74,9 @@ final class ChangesTable {
         List<Act> acts = e.remedy() ? List.of() : planned.getOrDefault(e.place(), List.of());
         // Only the ChangeStarted event carries the diff.
         Act act = e.number() < acts.size() ? acts.get(e.number()) : e.act();
-        return new Change(e.place().title(), act.subject(), act.description(), difference(act));
+        return e.outcome()
+                .map(outcome -> new Change(e.place().title(), "", outcome, difference(act)))
+                .orElseGet(() -> new Change(e.place().title(), act.subject(), act.description(), difference(act)));
     }
 
     /** Returns the diff of a change as a single-element list, or an empty list if there is no diff. */

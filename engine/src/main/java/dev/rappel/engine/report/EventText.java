@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
@@ -11,19 +12,23 @@ import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.DurationText;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Renders events as permanent log lines. Transient progress output is rendered by the view classes. */
-public final class EventText {
+/** Renders a run as a log of everything that it changes, verifies or fails at. */
+public final class EventText implements RunText {
     private static final int MAX_HOST_WIDTH = 24;
 
     /** Descriptions longer than this are not repeated for each host. */
     private static final int MAX_REPEATED_LENGTH = 160;
+
+    /** A message of several lines goes below its task if it would otherwise be wider than this. */
+    private static final int MAX_BLOCK_WIDTH = 80;
 
     private final OutputSanitizer style;
     private final boolean verbose;
@@ -35,8 +40,7 @@ public final class EventText {
     /** Maps each long description to the host for which it was first printed. */
     private final Map<String, String> longDescriptions = new HashMap<>();
 
-    /** Failures that were already printed in full. */
-    private final Set<String> reported = new HashSet<>();
+    private final PrintedFailures reported = new PrintedFailures();
 
     /** Maps each host to the number of the first play that changed it. */
     private final Map<String, Integer> changed = new HashMap<>();
@@ -56,7 +60,7 @@ public final class EventText {
         this.failures = new FailureText(style);
     }
 
-    /** Returns the lines for an event; none for transient events. */
+    @Override
     public List<String> lines(Event event) {
         return switch (event) {
             case Event.RunStarted started -> started(started);
@@ -94,7 +98,7 @@ public final class EventText {
                         + "stopping: finishing the current step (press Ctrl-C again to stop immediately)");
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
-            case Event.RunEnded ended -> new RunSummaryText(style, reported).lines(ended);
+            case Event.RunEnded ended -> new RunSummaryText(style).lines(ended, reported::withoutRepeats);
             case Event.TaskStarted _,
                     Event.Progress _,
                     Event.ChangeStarted _,
@@ -143,13 +147,14 @@ public final class EventText {
     }
 
     private List<String> message(TaskPlace place, String text) {
-        List<String> lines = new ArrayList<>();
         String lead = mark(TextStyle.UNKNOWN, "·") + host(place.host()) + "  ";
-        for (String line : style.text(text).lines().toList()) {
-            lines.add(lead + line);
-            lead = " ".repeat(OutputSanitizer.width(lead));
+        List<String> aligned = style.message(0, lead, text);
+        boolean tooWide = aligned.stream().anyMatch(line -> OutputSanitizer.width(line) > MAX_BLOCK_WIDTH);
+        if (!tooWide || !text.strip().contains("\n")) {
+            return aligned;
         }
-        return lines;
+        return Stream.concat(Stream.of(lead + plain(place.title())), style.message(0, "    ", text).stream())
+                .toList();
     }
 
     private List<String> output(Event.Output output) {
@@ -167,9 +172,14 @@ public final class EventText {
         return lines;
     }
 
-    /** Whether the output of running commands is shown. */
+    @Override
     public boolean showsOutput() {
         return verbose;
+    }
+
+    @Override
+    public boolean logsProgress() {
+        return true;
     }
 
     private List<String> guarded(Event.GuardAsked guarded) {
@@ -189,7 +199,10 @@ public final class EventText {
             String prefix = act.kind() == Act.Kind.REMOVE ? "removed: " : "";
             // Repeated attempts are shown once.
             acts.computeIfAbsent(ended.place(), _ -> new LinkedHashSet<>())
-                    .add((plain(act.subject()) + "  " + prefix + plain(act.description())).strip());
+                    .add(ended.outcome()
+                            .map(this::plain)
+                            .orElseGet(
+                                    () -> (plain(act.subject()) + "  " + prefix + plain(act.description())).strip()));
         }
         return List.of();
     }
@@ -203,14 +216,15 @@ public final class EventText {
             changed.putIfAbsent(place.host(), place.play());
         }
         return switch (ended.end()) {
-            case CHANGED ->
-                List.of(mark(TextStyle.CHANGED, "✓")
-                        + place(place)
-                        + tail(note.isEmpty() ? done(place, String.join("; ", done)) : note)
-                        + took);
+            case CHANGED -> {
+                String what = Stream.concat(done.stream(), Stream.of(note))
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("; "));
+                yield taskLine(mark(TextStyle.CHANGED, "✓"), place, tail(done(place, what)) + took);
+            }
             case SAME ->
                 verbose || !note.isEmpty()
-                        ? List.of(mark(TextStyle.ADDED, "=") + place(place) + tail(note) + took)
+                        ? taskLine(mark(TextStyle.ADDED, note.isEmpty() ? "=" : "✓"), place, tail(note) + took)
                         : List.of();
             case SKIPPED ->
                 verbose
@@ -219,6 +233,10 @@ public final class EventText {
             // Already printed for TaskFailed.
             case FAILED -> List.of();
         };
+    }
+
+    private List<String> taskLine(String mark, TaskPlace place, String details) {
+        return style.wrap(0, mark + host(place.host()) + "  ", plain(place.title()) + details);
     }
 
     private String done(TaskPlace place, String acts) {
@@ -231,21 +249,25 @@ public final class EventText {
 
     private List<String> failed(TaskPlace place, Failure failure) {
         acts.remove(place);
-        reported.add(failure.what());
         List<String> lines = new ArrayList<>();
         Optional<String> where = Optional.ofNullable(unnamed.get(List.of(place.play(), place.task())));
         lines.add(mark(TextStyle.ERROR, "✗")
                 + place(place)
                 + where.map(w -> "  (" + plain(w) + ")").orElse(""));
-        failures.lines("", failure).forEach(l -> lines.add("     " + l));
+        reported.hostWithSame(place.host(), failure)
+                .map(first -> List.of("the same failure as on " + plain(first)))
+                .orElseGet(() -> failures.lines("", failure))
+                .forEach(line -> lines.add("     " + line));
+        reported.add(place.host(), failure);
         return lines;
     }
 
     /** Reports a lost host, unless a failed task has already printed the same failure. */
     private List<String> lost(String host, Failure failure) {
-        if (!reported.add(failure.what())) {
+        if (reported.contains(failure)) {
             return List.of();
         }
+        reported.add(host, failure);
         String who = failure.what().startsWith(host) ? "" : plain(host) + ": ";
         return failures.lines(" ✗ " + who, failure);
     }
@@ -272,12 +294,16 @@ public final class EventText {
     }
 
     private List<String> backgroundEnded(Event.BackgroundEnded background) {
-        List<String> lines = new ArrayList<>();
-        String lead = " " + style.paint(TextStyle.BOLD, background.name()) + "  ";
-        for (String line : background.summary()) {
-            lines.add(lead + style.line(line));
-            lead = " ".repeat(OutputSanitizer.width(lead));
+        String name = style.paint(TextStyle.BOLD, background.name());
+        if (background.table().isEmpty()) {
+            return OutputSanitizer.withPrefix(
+                    " " + name + "  ",
+                    background.summary().stream().map(style::line).toList());
         }
+        SummaryTable table = background.table().get();
+        List<String> lines = new ArrayList<>(List.of("", name));
+        table.lines().forEach(line -> lines.add(" " + style.text(line)));
+        style.wrap(0, " ", style.line(table.legend())).forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
         return lines;
     }
 

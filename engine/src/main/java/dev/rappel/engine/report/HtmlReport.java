@@ -59,6 +59,7 @@ public final class HtmlReport {
             String by,
             String result,
             String tone,
+            List<Check> checks,
             List<FailurePanel> failure,
             List<HostRow> hosts,
             List<String> ticks,
@@ -67,6 +68,9 @@ public final class HtmlReport {
             List<ChangesTable.Row> changes,
             List<Decisions> guarded,
             List<LogLine> log) {}
+
+    /** What a task has verified. */
+    private record Check(String task, String text, String at) {}
 
     private record FailurePanel(String what, List<String> why, List<String> help, List<String> evidence) {}
 
@@ -108,6 +112,7 @@ public final class HtmlReport {
                         ? "Still running."
                         : failure.map(f -> RunSummaryText.verdict(f.kind())).orElse("Done."),
                 run.isDone() ? "good" : "bad",
+                checks(),
                 failure.map(HtmlReport::panel).stream().toList(),
                 run.hosts().stream().map(host -> host(host, rows)).toList(),
                 timeline.ticks(),
@@ -155,6 +160,22 @@ public final class HtmlReport {
 
     private String clock(Instant at) {
         return timeline.clock(at);
+    }
+
+    /** Returns what was verified after the run's last change; earlier checks may no longer hold. */
+    private List<Check> checks() {
+        List<Check> checks = new ArrayList<>();
+        for (Event event : run.events()) {
+            if (event instanceof Event.ActStarted started
+                    && started.act().kind().changes()) {
+                checks.clear();
+            } else if (event instanceof Event.TaskEnded ended
+                    && ended.end() == Event.TaskEnd.SAME
+                    && !ended.note().isEmpty()) {
+                checks.add(new Check(ended.place().title(), ended.note(), clock(ended.at())));
+            }
+        }
+        return checks;
     }
 
     private List<Decision> decisions() {

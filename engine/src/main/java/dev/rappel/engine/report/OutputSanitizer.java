@@ -4,6 +4,8 @@ import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -53,6 +55,48 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
 
     private static String uncoloured(String text) {
         return text.indexOf('\033') < 0 ? text : text.replaceAll("\033\\[[0-9;]*m", "");
+    }
+
+    /**
+     * Returns sanitized text after a prefix. On a terminal it is wrapped at spaces, with a hanging indent.
+     *
+     * @param margin the number of cells that the caller puts before each line
+     */
+    List<String> wrap(int margin, String prefix, String text) {
+        int available = terminal.width() - margin - width(prefix);
+        List<String> lines = new ArrayList<>();
+        StringBuilder line = new StringBuilder();
+        for (String word : terminal.wraps() ? text.split("(?<= )(?! )", -1) : new String[] {text}) {
+            if (!line.isEmpty() && width(line + word.stripTrailing()) > available) {
+                lines.add(line.toString());
+                line.setLength(0);
+            }
+            line.append(word);
+        }
+        lines.add(line.toString());
+        return withPrefix(prefix, lines);
+    }
+
+    /** Whether a line of this many cells needs no wrapping. */
+    boolean fits(int cells) {
+        return !terminal.wraps() || cells <= terminal.width();
+    }
+
+    /** Prefixes the first line of a block and indents the others to match. */
+    static List<String> withPrefix(String prefix, List<String> block) {
+        List<String> lines = new ArrayList<>();
+        String lead = prefix;
+        for (String line : block) {
+            lines.add((lead + line).stripTrailing());
+            lead = " ".repeat(width(prefix));
+        }
+        return lines;
+    }
+
+    /** Sanitizes a playbook's message and puts it after a prefix. A message of several lines keeps its layout. */
+    List<String> message(int margin, String prefix, String message) {
+        List<String> lines = text(message).stripTrailing().lines().toList();
+        return lines.size() == 1 ? wrap(margin, prefix, lines.getFirst()) : withPrefix(prefix, lines);
     }
 
     /** Truncates text to a width, ending it with an ellipsis. */

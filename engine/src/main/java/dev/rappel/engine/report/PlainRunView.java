@@ -11,14 +11,18 @@ import java.util.Map;
  * batch order, and a progress line whenever a task starts waiting for a new condition.
  */
 public final class PlainRunView implements EventListener {
-    private final EventText text;
+    private final RunText text;
     private final OutputSanitizer style;
     private final PrintWriter out;
     private final BatchOrderedLines order = new BatchOrderedLines();
     private final Map<Event.TaskPlace, String> lastProgress = new HashMap<>();
 
     public PlainRunView(OutputSanitizer style, boolean verbose, PrintWriter out) {
-        this.text = new EventText(style, verbose);
+        this(style, new EventText(style, verbose), out);
+    }
+
+    public PlainRunView(OutputSanitizer style, RunText text, PrintWriter out) {
+        this.text = text;
         this.style = style;
         this.out = out;
     }
@@ -26,7 +30,8 @@ public final class PlainRunView implements EventListener {
     @Override
     public void on(Event event) {
         switch (event) {
-            case Event.Progress(var _, Event.TaskPlace place, String what) -> printProgress(place, what);
+            case Event.Progress(var _, Event.TaskPlace place, String what)
+            when text.logsProgress() -> printProgress(place, what);
             case Event.TaskEnded ended -> lastProgress.remove(ended.place());
             case Event.TaskFailed failed -> lastProgress.remove(failed.place());
             default -> {}
@@ -44,9 +49,7 @@ public final class PlainRunView implements EventListener {
     private void printProgress(Event.TaskPlace place, String what) {
         String withoutNumbers = what.replaceAll("[0-9]+", "");
         if (!withoutNumbers.equals(lastProgress.put(place, withoutNumbers))) {
-            out.println(style.line("   ▸ " + place.host() + "  " + place.title() + ": " + what)
-                    .indent(3)
-                    .stripTrailing());
+            out.println("   " + style.text("▸ ") + style.line(place.host() + "  " + place.title() + ": " + what));
         }
     }
 }

@@ -19,12 +19,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.stream.Collectors;
 
 /** Renders a plan as human-readable text. */
 public final class PlanText {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final int MAX_HOSTS_WIDTH = 24;
     private static final int MAX_TITLE_WIDTH = 40;
+
+    /** The cells that a terminal must have left for the acts; otherwise they go below the task's title. */
+    private static final int MIN_ACTS_WIDTH = 60;
+
+    private static final String STACKED_INDENT = "    ";
 
     private final OutputSanitizer style;
     private final PlannedOutcomeText outcomeText;
@@ -43,14 +49,50 @@ public final class PlanText {
     /** Returns the plan without its summary line. */
     public List<String> lines(Plan plan, Duration observing) {
         List<String> lines = new ArrayList<>();
-        lines.add(head(plan, observing));
-        plan.plays().forEach(p -> play(p, lines));
+        lines.addAll(style.wrap(0, style.paint(TextStyle.BOLD, "plan") + "  ", head(plan, observing)));
+        List<PlayPlan> idle = new ArrayList<>();
+        for (PlayPlan play : plan.plays()) {
+            List<String> tasks = play.rolls() ? byHost(play) : byTask(play);
+            if (tasks.isEmpty()) {
+                idle.add(play);
+            } else {
+                lines.addAll(folded(idle));
+                idle.clear();
+                lines.addAll(heading(play));
+                lines.addAll(tasks);
+            }
+        }
+        lines.addAll(folded(idle));
+        if (plan.blocked()) {
+            lines.add("");
+            lines.add(style.paint(TextStyle.ERROR, "Blocked"));
+            lines.addAll(new BlockedPlanText(plan).lines(style));
+        }
         lines.add("");
         return lines;
     }
 
+    /** Returns one line for consecutive plays that have nothing to show. */
+    private List<String> folded(List<PlayPlan> plays) {
+        if (plays.isEmpty()) {
+            return List.of();
+        }
+        boolean reads = plays.stream().flatMap(play -> play.tasks().stream()).anyMatch(PlanText::isKnownLater);
+        String titles = plays.stream().map(PlayPlan::title).distinct().collect(Collectors.joining(", "));
+        List<String> lines = new ArrayList<>(List.of(""));
+        style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : ": nothing to do")))
+                .forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
+        return lines;
+    }
+
+    private static boolean isKnownLater(TaskPlan task) {
+        return task.hostPlans().stream()
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
+                .anyMatch(PlannedOutcome.Later.class::isInstance);
+    }
+
     /**
-     * Returns the summary line, which says what a run would do and how to start it.
+     * Returns the summary, which says what a run would do and how to start it.
      *
      * @param saved the plan file; empty if the plan was not saved
      */
@@ -71,58 +113,69 @@ public final class PlanText {
         end.append(QuantityText.count(restarts(plan), "restart")).append(", ");
         end.append(blocked).append(" blocked.");
         end.append(uncertainties(plan));
-        StringBuilder line = new StringBuilder(style.paint(TextStyle.BOLD, end.toString()));
+        StringBuilder line =
+                new StringBuilder(style.paint(TextStyle.BOLD, String.join("\n", style.wrap(0, "", end.toString()))));
         if (plan.plays().stream().anyMatch(PlanText::risksOutage)) {
             line.append("  ").append(style.paint(TextStyle.ERROR, "OUTAGE ALLOWED."));
         }
         saved.ifPresent(file -> {
-            line.append("  Saved: ").append(style.text(file));
-            if (blocked == 0) {
-                line.append("  Run it: rappel run ").append(style.text(file));
-            }
+            line.append("\n")
+                    .append(blocked == 0 ? "Saved. Run it: rappel run " : "Saved: ")
+                    .append(style.text(file));
         });
         return line.toString();
     }
 
     /** Counts what an approval covers without showing it, and what a rollback cannot undo. */
     private static String uncertainties(Plan plan) {
-        long later =
-                plan.outcomes().filter(PlannedOutcome.Later.class::isInstance).count();
+        List<TaskPlan> later = plan.plays().stream()
+                .flatMap(play -> play.tasks().stream())
+                .filter(PlanText::isKnownLater)
+                .toList();
         long irreversible = plan.outcomes()
                 .filter(outcome -> outcome instanceof PlannedOutcome.Acts acts
                         && acts.cannotUndo().isPresent())
                 .mapToLong(outcome -> outcome.changingActs().size())
                 .sum();
-        return (later == 0 ? "" : " " + QuantityText.count(later, "task") + " known later.")
+        return knownLater(later)
                 + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
     }
 
-    private String head(Plan plan, Duration observing) {
-        List<String> parts = new ArrayList<>();
-        parts.add(style.paint(TextStyle.BOLD, "plan") + "  "
-                + style.line(plan.request().line()));
-        parts.add(QuantityText.count(hosts(plan), "host"));
-        parts.add("observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
-        return String.join("   ", parts);
+    private static String knownLater(List<TaskPlan> tasks) {
+        long reading = tasks.stream().filter(TaskPlan::readOnly).count();
+        long changing = tasks.size() - reading;
+        if (changing == 0) {
+            return reading == 0 ? "" : " " + QuantityText.count(reading, "read-only task") + " known later.";
+        }
+        return " " + QuantityText.count(changing, "task") + " known later"
+                + (reading == 0 ? "." : " (and " + reading + " read-only).");
     }
 
-    private void play(PlayPlan play, List<String> lines) {
+    private String head(Plan plan, Duration observing) {
+        return String.join(
+                "   ",
+                style.line(plan.request().line()),
+                QuantityText.count(hosts(plan), "host"),
+                "observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
+    }
+
+    private List<String> heading(PlayPlan play) {
+        List<String> lines = new ArrayList<>();
         lines.add("");
         lines.add(style.paint(TextStyle.BOLD, play.title()) + style.text("   " + HostNameRanges.brief(play.hosts())));
         if (!play.policy().isBlank()) {
-            lines.add("  " + style.line(play.policy()));
+            lines.addAll(style.wrap(0, "  ", style.line(play.policy())));
         }
         if (risksOutage(play)) {
-            lines.add("  "
-                    + style.paint(TextStyle.ERROR, "! OUTAGE ALLOWED")
-                    + style.text(": allow_outage turns the service guards off; clusters may lose their quorum"));
+            lines.addAll(style.wrap(
+                    0,
+                    "  ",
+                    style.paint(TextStyle.ERROR, "! OUTAGE ALLOWED")
+                            + style.text(
+                                    ": allow_outage turns the service guards off; clusters may lose their quorum")));
         }
         play.clusters().forEach(cluster -> cluster(cluster, lines));
-        List<List<String>> blocks = play.rolls() ? byHost(play) : byTask(play);
-        blocks.forEach(lines::addAll);
-        if (blocks.stream().allMatch(List::isEmpty)) {
-            lines.add("  " + style.paint(TextStyle.FAINT, "nothing to do"));
-        }
+        return lines;
     }
 
     /** Whether a play allows an outage and has something to do. */
@@ -146,21 +199,23 @@ public final class PlanText {
                                     case SWITCHOVER -> " switches over first";
                                 }))
                 .orElse("");
-        lines.add("  " + style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader));
+        lines.addAll(style.wrap(
+                0, "  ", style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader)));
         cluster.warnings()
-                .forEach(warning ->
-                        lines.add("  " + style.paint(TextStyle.WARNING, "warning") + style.line(": " + warning)));
+                .forEach(warning -> lines.addAll(
+                        style.wrap(0, "  " + style.paint(TextStyle.WARNING, "warning") + ": ", style.line(warning))));
     }
 
     /** Groups the output by host, for rolling plays. */
-    private List<List<String>> byHost(PlayPlan play) {
+    private List<String> byHost(PlayPlan play) {
         int hostWidth = width(play.hosts(), MAX_HOSTS_WIDTH);
+        int titleWidth = width(shownTitles(play), MAX_TITLE_WIDTH);
         SequencedMap<List<String>, List<String>> groups = new LinkedHashMap<>();
-        List<List<String>> blocks = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         List<String> same = new ArrayList<>();
         List<String> sameAs = List.of();
         for (String host : play.hosts()) {
-            List<String> body = body(play, host);
+            List<String> body = body(play, host, hostWidth + 4, titleWidth);
             boolean known = groups.containsKey(body);
             groups.computeIfAbsent(body, _ -> new ArrayList<>()).add(host);
             if (known && (same.isEmpty() || body.equals(sameAs))) {
@@ -168,18 +223,18 @@ public final class PlanText {
                 sameAs = body;
                 continue;
             }
-            blocks.add(sameLines(same, sameAs, groups, hostWidth));
+            lines.addAll(sameLines(same, sameAs, groups, hostWidth));
             same = new ArrayList<>();
             if (known) {
                 same.add(host);
                 sameAs = body;
             } else {
-                blocks.add(PlannedOutcomeText.withPrefix(
+                lines.addAll(OutputSanitizer.withPrefix(
                         "  " + style.paint(TextStyle.BOLD, cutPad(host, hostWidth)) + "  ", body));
             }
         }
-        blocks.add(sameLines(same, sameAs, groups, hostWidth));
-        return blocks;
+        lines.addAll(sameLines(same, sameAs, groups, hostWidth));
+        return lines;
     }
 
     private List<String> sameLines(
@@ -195,42 +250,66 @@ public final class PlanText {
                 + style.text(what));
     }
 
-    private List<String> body(PlayPlan play, String host) {
-        int titleWidth = width(shownTitles(play), MAX_TITLE_WIDTH);
+    private List<String> body(PlayPlan play, String host, int margin, int titleWidth) {
+        boolean stacked = !style.fits(margin + titleWidth + 2 + MIN_ACTS_WIDTH);
         List<String> body = new ArrayList<>();
         for (TaskPlan task : play.tasks()) {
-            List<String> lines =
-                    task.on(host).map(o -> outcomeText.lines(o.iterations())).orElse(List.of());
-            body.addAll(PlannedOutcomeText.withPrefix(cutPad(task.title(), titleWidth) + "  ", lines));
+            String prefix = stacked ? "  " : cutPad(task.title(), titleWidth) + "  ";
+            List<String> lines = task.on(host)
+                    .map(o -> outcomeText.lines(task, o, margin + OutputSanitizer.width(prefix)))
+                    .orElse(List.of());
+            if (stacked && !lines.isEmpty()) {
+                body.addAll(style.wrap(margin, "", style.line(task.title())));
+            }
+            body.addAll(OutputSanitizer.withPrefix(prefix, lines));
         }
         return body;
     }
 
     /** Groups the output by task, for plays that run on all hosts at once. */
-    private List<List<String>> byTask(PlayPlan play) {
+    private List<String> byTask(PlayPlan play) {
         int titleWidth = width(shownTitles(play), MAX_TITLE_WIDTH);
         int hostWidth = width(
                 play.tasks().stream()
-                        .flatMap(t -> groupByLines(play, t).keySet().stream())
+                        .flatMap(t -> groupByLines(play, t, 0).keySet().stream())
                         .toList(),
                 MAX_HOSTS_WIDTH);
-        List<List<String>> blocks = new ArrayList<>();
+        boolean stacked = !style.fits(titleWidth + hostWidth + 6 + MIN_ACTS_WIDTH);
+        List<String> lines = new ArrayList<>();
         for (TaskPlan task : play.tasks()) {
-            String title = cutPad(task.title(), titleWidth);
-            for (var group : groupByLines(play, task).entrySet()) {
-                String hosts = OutputSanitizer.pad(style.line(group.getKey()), hostWidth);
-                blocks.add(PlannedOutcomeText.withPrefix("  " + title + "  " + hosts + "  ", group.getValue()));
-                title = " ".repeat(titleWidth);
+            if (hasBlockMessage(task)) {
+                groupByLines(play, task, 2).forEach((hosts, outcome) -> {
+                    lines.add("  " + style.line(task.title() + "  " + hosts));
+                    lines.addAll(OutputSanitizer.withPrefix("  ", outcome));
+                });
+                continue;
             }
+            String prefix = stacked ? STACKED_INDENT : "  " + cutPad(task.title(), titleWidth) + "  ";
+            List<String> body = new ArrayList<>();
+            groupByLines(play, task, OutputSanitizer.width(prefix) + hostWidth + 2)
+                    .forEach((hosts, outcome) -> body.addAll(OutputSanitizer.withPrefix(
+                            OutputSanitizer.pad(style.line(hosts), hostWidth) + "  ", outcome)));
+            if (stacked && !body.isEmpty()) {
+                lines.addAll(style.wrap(0, "  ", style.line(task.title())));
+            }
+            lines.addAll(OutputSanitizer.withPrefix(prefix, body));
         }
-        return blocks;
+        return lines;
+    }
+
+    /** Whether a task has a message of several lines, such as a table, which needs the full width. */
+    private static boolean hasBlockMessage(TaskPlan task) {
+        return task.hostPlans().stream()
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
+                .anyMatch(outcome -> outcome instanceof PlannedOutcome.Same(Optional<String> message)
+                        && message.orElse("").strip().contains("\n"));
     }
 
     /** Returns a task's lines, keyed by the hosts that share them. */
-    private SequencedMap<String, List<String>> groupByLines(PlayPlan play, TaskPlan task) {
+    private SequencedMap<String, List<String>> groupByLines(PlayPlan play, TaskPlan task, int margin) {
         SequencedMap<List<String>, List<String>> hosts = new LinkedHashMap<>();
         task.hostPlans()
-                .forEach(o -> hosts.computeIfAbsent(outcomeText.lines(o.iterations()), _ -> new ArrayList<>())
+                .forEach(o -> hosts.computeIfAbsent(outcomeText.lines(task, o, margin), _ -> new ArrayList<>())
                         .add(o.host()));
         SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
         hosts.forEach((lines, names) -> {
@@ -246,7 +325,7 @@ public final class PlanText {
     private List<String> shownTitles(PlayPlan play) {
         return play.tasks().stream()
                 .filter(t -> t.hostPlans().stream()
-                        .anyMatch(o -> !outcomeText.lines(o.iterations()).isEmpty()))
+                        .anyMatch(o -> !outcomeText.lines(t, o, 0).isEmpty()))
                 .map(TaskPlan::title)
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.rappel.engine.report;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.value.Value;
@@ -21,25 +22,42 @@ final class PlannedOutcomeText {
         this.verbose = verbose;
     }
 
-    /** Renders the outcomes, or returns an empty list if there is nothing to show. */
-    List<String> lines(List<PlannedOutcome> outcomes) {
+    /**
+     * Renders a task's outcomes on a host, or returns an empty list if there is nothing to show. Consecutive
+     * iterations that read the same are shown once.
+     *
+     * @param margin the number of cells that the caller puts before each line
+     */
+    List<String> lines(TaskPlan task, TaskPlan.HostPlan host, int margin) {
+        List<List<String>> blocks = host.iterations().stream()
+                .filter(outcome -> verbose || !(task.readOnly() && outcome instanceof PlannedOutcome.Later))
+                .map(outcome -> lines(outcome, margin))
+                .filter(block -> !block.isEmpty())
+                .toList();
         List<String> lines = new ArrayList<>();
-        outcomes.forEach(t -> lines.addAll(lines(t)));
+        int first = 0;
+        while (first < blocks.size()) {
+            List<String> block = blocks.get(first);
+            long count = blocks.stream().skip(first).takeWhile(block::equals).count();
+            lines.add(block.getFirst() + (count == 1 ? "" : style.paint(TextStyle.FAINT, "  (" + count + " times)")));
+            lines.addAll(block.subList(1, block.size()));
+            first += (int) count;
+        }
         return lines;
     }
 
-    private List<String> lines(PlannedOutcome outcome) {
+    private List<String> lines(PlannedOutcome outcome, int margin) {
         return switch (outcome) {
             case PlannedOutcome.Same(Optional<String> message)
-            when message.isPresent() -> withPrefix(style.paint(TextStyle.UNKNOWN, "·") + " ", lines(message.get()));
+            when message.isPresent() -> style.message(margin, style.paint(TextStyle.UNKNOWN, "·") + " ", message.get());
             case PlannedOutcome.Same _ ->
                 verbose ? List.of("  " + style.paint(TextStyle.FAINT, "unchanged")) : List.of();
             case PlannedOutcome.Skipped(String because) ->
                 verbose ? List.of("  " + style.paint(TextStyle.FAINT, "skipped: " + oneLine(because))) : List.of();
             case PlannedOutcome.Later(String because) ->
-                List.of(style.paint(TextStyle.UNKNOWN, "?") + " " + known(because));
-            case PlannedOutcome.Blocked(String what, String why, String help) -> blocked(what, why, help);
-            case PlannedOutcome.Acts acts -> acts(acts);
+                style.wrap(margin, style.paint(TextStyle.UNKNOWN, "?") + " ", known(because));
+            case PlannedOutcome.Blocked _ -> List.of(style.paint(TextStyle.ERROR, "x") + " blocked, see below");
+            case PlannedOutcome.Acts acts -> acts(acts, margin);
         };
     }
 
@@ -47,46 +65,39 @@ final class PlannedOutcomeText {
         return style.line(because.startsWith("known") ? because : "known after " + because);
     }
 
-    private List<String> blocked(String what, String why, String help) {
-        List<String> lines = new ArrayList<>();
-        lines.add(style.paint(TextStyle.ERROR, "x") + " " + style.line(what));
-        addIndented("    why:  ", why, lines);
-        addIndented("    help: ", help, lines);
-        return lines;
-    }
-
-    /** Adds text with a hanging indent, keeping its line breaks. */
-    private void addIndented(String head, String text, List<String> lines) {
-        String lead = head;
-        for (String line : text.strip().lines().toList()) {
-            lines.add(lead + style.line(line));
-            lead = " ".repeat(head.length());
-        }
-    }
-
-    private List<String> acts(PlannedOutcome.Acts acts) {
+    private List<String> acts(PlannedOutcome.Acts acts, int margin) {
         List<String> lines = new ArrayList<>();
         for (Act act : acts.acts()) {
-            lines.addAll(
-                    withPrefix(symbol(act.kind()) + " " + style.line(act.subject()) + "  ", lines(act.description())));
+            lines.addAll(act(act, margin));
             act.difference().ifPresent(d -> lines.addAll(difference(d)));
         }
-        if (!acts.unknown().isEmpty()) {
-            lines.add(style.paint(TextStyle.UNKNOWN, "?")
-                    + " "
-                    + style.line(String.join(", ", acts.unknown()))
-                    + "  known after this");
+        if (verbose && !acts.unknown().isEmpty()) {
+            lines.addAll(style.wrap(
+                    margin,
+                    style.paint(TextStyle.UNKNOWN, "?") + " ",
+                    style.line(String.join(", ", acts.unknown())) + "  known after this"));
         }
         acts.cannotUndo()
-                .ifPresent(why ->
-                        lines.add("  " + style.paint(TextStyle.WARNING, "cannot be rolled back: " + oneLine(why))));
+                .ifPresent(why -> style.wrap(margin, "  ", style.line("cannot be rolled back: " + why))
+                        .forEach(line -> lines.add("  " + style.paint(TextStyle.WARNING, line.strip()))));
         return lines;
     }
 
-    private List<String> lines(String text) {
-        return text.isBlank()
-                ? List.of("")
-                : text.strip().lines().map(style::line).toList();
+    /** Aligns the description after the subject, or continues it below the subject if a terminal is too narrow. */
+    private List<String> act(Act act, int margin) {
+        String symbol = symbol(act.kind()) + " ";
+        String subject = style.line(act.subject()) + "  ";
+        List<String> description =
+                act.description().strip().lines().map(style::line).toList();
+        List<String> aligned =
+                OutputSanitizer.withPrefix(symbol + subject, description.isEmpty() ? List.of("") : description);
+        if (description.isEmpty()
+                || aligned.stream().allMatch(line -> style.fits(margin + OutputSanitizer.width(line)))) {
+            return aligned;
+        }
+        List<String> lines = new ArrayList<>(style.wrap(margin, symbol, subject + description.getFirst()));
+        description.stream().skip(1).forEach(line -> lines.addAll(style.wrap(margin, "  ", line)));
+        return lines;
     }
 
     private String symbol(Act.Kind kind) {
@@ -134,16 +145,5 @@ final class PlannedOutcomeText {
 
     private static String oneLine(String text) {
         return text.strip().replaceAll("\\s*\\R\\s*", " ");
-    }
-
-    /** Prefixes the first line of a block and indents the others to match. */
-    static List<String> withPrefix(String prefix, List<String> block) {
-        List<String> lines = new ArrayList<>();
-        String lead = prefix;
-        for (String line : block) {
-            lines.add((lead + line).stripTrailing());
-            lead = " ".repeat(OutputSanitizer.width(prefix));
-        }
-        return lines;
     }
 }

@@ -8,7 +8,7 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Renders the summary of a run: each host's status in plan order, then the overall result. */
 public final class RunSummaryText {
@@ -21,26 +21,25 @@ public final class RunSummaryText {
     private record Line(HostResult alike, List<String> hosts) {}
 
     private final OutputSanitizer style;
-    private final Set<String> reported;
 
-    /**
-     * @param reported the summaries of failures that were already printed in full
-     */
-    public RunSummaryText(OutputSanitizer style, Set<String> reported) {
+    public RunSummaryText(OutputSanitizer style) {
         this.style = style;
-        this.reported = Set.copyOf(reported);
     }
 
     public List<String> lines(Event.RunEnded ended) {
+        return lines(ended, UnaryOperator.identity());
+    }
+
+    /**
+     * @param abridge removes the parts of the run's failure that were already printed
+     */
+    List<String> lines(Event.RunEnded ended, UnaryOperator<Failure> abridge) {
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.addAll(hosts(ended.hosts()));
         ended.failure().ifPresent(failure -> {
             lines.add("");
-            // The final failure wraps the task's message with the host and its state, so
-            // match by substring.
-            boolean alreadyReported = reported.stream().anyMatch(failure.what()::contains);
-            lines.addAll(new FailureText(style).lines("", alreadyReported ? failure.evidence(List.of()) : failure));
+            lines.addAll(new FailureText(style).lines("", abridge.apply(failure)));
         });
         if (!ended.next().isEmpty()) {
             lines.add("");

@@ -76,7 +76,7 @@ final class BackgroundTasks {
 
     private Event end(String name, BackgroundTask task) {
         try {
-            return new Event.BackgroundEnded(time.now(), name, task.end(), task.summary());
+            return new Event.BackgroundEnded(time.now(), name, task.end(), task.summary(), task.table());
         } catch (RuntimeException e) {
             return new Event.BackgroundEnded(time.now(), name, ModuleCall.nothing(), List.of("failed to stop: " + e));
         }

@@ -147,6 +147,7 @@ final class GuardCheck implements AutoCloseable {
     /** Performs the corrective act that a guard requires. If that act fails, the guard's denial stops the run. */
     private void remedy(int number, Act act, Remedy remedy) throws Failure, InterruptedException {
         TimeSource.Stopwatch watch = context.time().stopwatch();
+        context.outcomes().discard(place);
         context.emitDurably(new Event.ActStarted(context.now(), place, number, act, true));
         try {
             remedy.act(act);
@@ -157,7 +158,15 @@ final class GuardCheck implements AutoCloseable {
             report(failure.getMessage());
             return;
         }
-        context.emitDurably(new Event.ActEnded(context.now(), place, number, act, true, watch.elapsed()));
+        context.emitDurably(new Event.ActEnded(
+                context.now(),
+                place,
+                number,
+                act,
+                true,
+                watch.elapsed(),
+                Optional.empty(),
+                context.outcomes().take(place)));
     }
 
     /** Whether the last verdict relies on other hosts, and therefore expires. */

@@ -313,7 +313,11 @@ final class HostTaskRun {
             facts.putAll(success.facts().fields());
         }
         success.message().ifPresent(m -> message(place, m));
-        end(place, success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME, "", watch);
+        end(
+                place,
+                success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME,
+                context.outcomes().take(place).orElse(""),
+                watch);
     }
 
     private void reportResult(Event.TaskPlace place, Value.MapValue result, Value.MapValue assigned) {

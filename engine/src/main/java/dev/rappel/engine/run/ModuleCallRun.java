@@ -73,6 +73,7 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     AttemptResult attempt() throws InterruptedException {
+        context.outcomes().discard(place);
         S state;
         try {
             Optional<CallResolution.Ready.Recalled<A, S>> recalled =
@@ -318,7 +319,8 @@ final class ModuleCallRun<A extends Record, S> {
                 act,
                 false,
                 watch.elapsed(),
-                last ? Optional.of(receipt()) : Optional.empty());
+                last ? Optional.of(receipt()) : Optional.empty(),
+                changes ? context.outcomes().take(place) : Optional.empty());
         if (!changes) {
             context.emit(ended);
             return Optional.empty();
@@ -338,6 +340,7 @@ final class ModuleCallRun<A extends Record, S> {
             context.emit(started);
             return;
         }
+        context.outcomes().discard(place);
         context.emitDurably(started);
         if (inProgress.acts().isEmpty()) {
             context.changes().begin(place.host(), inProgress);

@@ -64,7 +64,8 @@ public final class PlanRunner {
                 new DelegatedTaskLocks(),
                 machines,
                 new StartedChanges(machines),
-                new Baselines());
+                new Baselines(),
+                new ReportedOutcomes());
     }
 
     /**

@@ -30,7 +30,8 @@ record RunContext(
         DelegatedTaskLocks targetLocks,
         HostAliases machines,
         StartedChanges changes,
-        Baselines baselines) {
+        Baselines baselines,
+        ReportedOutcomes outcomes) {
 
     TimeSource time() {
         return settings.time();

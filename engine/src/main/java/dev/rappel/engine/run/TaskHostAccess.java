@@ -123,6 +123,11 @@ final class TaskHostAccess extends HostAccessWithPeers {
     }
 
     @Override
+    public void reportOutcome(String what) {
+        context.outcomes().put(place, context.settings().secrets().mask(what));
+    }
+
+    @Override
     public void startBackground(String name, Supplier<BackgroundTask> start) {
         context.background().start(name, start);
     }

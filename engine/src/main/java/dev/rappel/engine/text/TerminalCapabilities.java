@@ -11,8 +11,9 @@ import java.util.Locale;
  * @param colour whether it supports ANSI colours
  * @param charset its encoding; characters that it cannot encode are escaped
  * @param width the line width in cells
+ * @param wraps whether prose is wrapped at that width; false for files and pipes, whose lines are searched
  */
-public record TerminalCapabilities(boolean colour, Charset charset, int width) {
+public record TerminalCapabilities(boolean colour, Charset charset, int width, boolean wraps) {
     /** The capabilities assumed for files and in tests: no colour, UTF-8 and a width of 100 cells. */
     public static final TerminalCapabilities PLAIN = new TerminalCapabilities(false, StandardCharsets.UTF_8, 100);
 
@@ -40,6 +41,11 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
 
     public TerminalCapabilities {
         width = Math.max(40, width);
+    }
+
+    /** Creates the capabilities of a device whose lines are not wrapped. */
+    public TerminalCapabilities(boolean colour, Charset charset, int width) {
+        this(colour, charset, width, false);
     }
 
     public String paint(TextStyle style, String text) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,12 @@ final class HtmlReportTest {
         assertThat(report("etcd2"))
                 .contains("<code>/usr/local/bin/etcd</code>  3.5.33 → 3.4.45")
                 .contains("rolled back on etcd3");
+    }
+
+    @Test
+    void an_axis_ends_at_a_round_number_with_a_whole_half() {
+        assertThat(Stream.of(0.3, 1.0, 3.0, 47.0, 124.0, 200.0, 950.0).map(SeriesChart::axisTop))
+                .containsExactly(2.0, 2.0, 4.0, 60.0, 200.0, 200.0, 1000.0);
     }
 
     @Test

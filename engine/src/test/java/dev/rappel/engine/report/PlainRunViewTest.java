@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
@@ -73,6 +75,50 @@ final class PlainRunViewTest {
         }
         assertThat(written())
                 .containsExactly("✓ h1 task 0: /etc/one.conf " + reasons + " 0.0s", "✓ h2 task 0: same as h1 0.0s");
+    }
+
+    @Test
+    void guarded_hosts_are_printed_in_the_order_of_their_turns() {
+        begins();
+        starts(0);
+        for (String host : List.of("h3", "h2", "h1")) {
+            view.on(new Event.GuardAsked(
+                    Instant.EPOCH, place(0, host), Samples.restart(), new GuardVerdict.Allowed(ModuleCall.nothing())));
+            end(0, host);
+        }
+
+        assertThat(written()).containsExactly("✓ h3 task 0 0.0s", "✓ h2 task 0 0.0s", "✓ h1 task 0 0.0s");
+    }
+
+    @Test
+    void an_outcome_replaces_the_planned_description() {
+        Act act = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer to another voter");
+        view.on(new Event.ActEnded(
+                Instant.EPOCH,
+                place(0, "h1"),
+                0,
+                act,
+                true,
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.of("leadership h1 → h2")));
+        end(0, "h1");
+        view.on(new Event.TaskEnded(Instant.EPOCH, place(1, "h1"), Event.TaskEnd.SAME, "all healthy", Duration.ZERO));
+
+        assertThat(written()).containsExactly("✓ h1 task 0: leadership h1 → h2 0.0s", "✓ h1 task 1: all healthy 0.0s");
+    }
+
+    @Test
+    void one_cause_is_printed_once() {
+        for (String host : BATCH) {
+            Failure failure = Failure.of(Failure.Kind.FAILED, "it broke").why("no space left on " + host);
+            view.on(new Event.TaskFailed(Instant.EPOCH, place(0, host), failure));
+        }
+        Failure last = Failure.of(Failure.Kind.FAILED, "h1: it broke").why("no space left on h1");
+        view.on(new Event.RunEnded(Instant.EPOCH, "run", List.of(), Optional.of(last), List.of(), Duration.ZERO));
+
+        assertThat(out.toString()).containsOnlyOnce("no space left");
+        assertThat(written()).containsSubsequence("✗ h3 task 0", "the same failure as on h1", "h1: it broke");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Act.Kind;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -218,6 +219,17 @@ public final class Samples {
                 new Event.UndoEnded(AT, "h5", Optional.of(failure), List.of(), false, Duration.ofMillis(700)),
                 new Event.HostLost(AT, "h4", gone),
                 new Event.BackgroundEnded(AT, "clients", seen, List.of("0 errors", "longest gap 38 ms")),
+                new Event.BackgroundEnded(
+                        AT,
+                        "reads",
+                        seen,
+                        List.of(),
+                        Optional.of(new SummaryTable(
+                                List.of(
+                                        new SummaryTable.Column("phase", false),
+                                        new SummaryTable.Column("errors", true)),
+                                List.of(List.of("h2", "0"), List.of(SECRET, "12")),
+                                "errors: failed reads"))),
                 new Event.RunEnded(
                         AT,
                         "20261121-100211-7K3",

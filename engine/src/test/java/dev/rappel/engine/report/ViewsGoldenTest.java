@@ -49,7 +49,7 @@ final class ViewsGoldenTest {
         PlanText text = new PlanText(Samples.plain(), false, ZoneOffset.UTC);
 
         assertThat(text.end(Samples.nothing(), Optional.empty())).isEqualTo("No changes. 3 hosts up to date.");
-        assertThat(text.lines(Samples.nothing(), Duration.ZERO)).contains("  nothing to do");
+        assertThat(text.lines(Samples.nothing(), Duration.ZERO)).anyMatch(line -> line.endsWith(": nothing to do"));
     }
 
     @Test

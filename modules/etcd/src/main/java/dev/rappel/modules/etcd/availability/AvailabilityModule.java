@@ -31,9 +31,10 @@ public final class AvailabilityModule implements Module<AvailabilityArguments, A
                 of the run, with continuous linearizable reads through every member and \
                 optional writes to one key. A read that fails on one member is retried on \
                 the others, and counts as an error if none responds within two seconds. The \
-                final report shows errors, the longest gap between reads, elections and \
-                each member's downtime, by phase. Each host of a roll is one phase, the \
-                leadership transfers of a roll are another, and so is each other task.\
+                final report shows errors, the longest gap (the time in which a read was \
+                waiting and none succeeded), elections and each member's downtime, by phase. \
+                Each host of a roll is one phase, and so is each leadership transfer of a \
+                roll and each other task.\
                 """, """
                 - name: Monitor availability
                   etcd.availability:

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.availability;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
@@ -13,10 +14,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Continuously sends linearizable reads to every member. Like a client with several endpoints, it
@@ -29,7 +30,6 @@ final class AvailabilityProber implements BackgroundTask {
     private static final Duration FAILURE_BACKOFF = Duration.ofMillis(100);
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
-    private static final String TRANSFER_PHASE = "hand-over";
 
     private final List<ProbeConnection> members = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -82,6 +82,7 @@ final class AvailabilityProber implements BackgroundTask {
         ProbeConnection member = members.get(number);
         boolean first = true;
         while (!stopped) {
+            long dialled = System.nanoTime();
             boolean open = member.isOpen() || dial(member);
             if (first && open && member.isLearner()) {
                 member.close();
@@ -94,10 +95,10 @@ final class AvailabilityProber implements BackgroundTask {
                     // Warm up: connection handshakes should not count as latency.
                     Optional<RevisionAndTerm> _ = read(member, FIRST_CALL_TIMEOUT);
                 }
-                recorder.member(member.host(), System.nanoTime());
                 firstAttempts.countDown();
             }
             if (!open) {
+                recorder.missed(member.host(), dialled);
                 retryOnOthers(number, System.nanoTime());
                 Thread.sleep(RECONNECT_DELAY);
                 continue;
@@ -106,12 +107,13 @@ final class AvailabilityProber implements BackgroundTask {
             Optional<RevisionAndTerm> answer = read(member, CALL_TIMEOUT);
             long now = System.nanoTime();
             if (answer.isPresent()) {
-                recorder.answered(member.host(), now);
+                recorder.answered(member.host(), begun, now);
                 recorder.served(begun, now, answer.get().term());
                 if (args.writes()) {
                     member.renew();
                 }
             } else if (!stopped) {
+                recorder.missed(member.host(), begun);
                 retryOnOthers(number, begun);
             }
             Thread.sleep(untilNextProbe(
@@ -176,7 +178,7 @@ final class AvailabilityProber implements BackgroundTask {
             }
         }
         if (!stopped && firstAttempts.getCount() == 0) {
-            recorder.failed();
+            recorder.failed(begun);
         }
     }
 
@@ -185,15 +187,18 @@ final class AvailabilityProber implements BackgroundTask {
         long count = 0;
         while (!stopped) {
             ProbeConnection member = members.get((int) (count++ % members.size()));
+            long sent = System.nanoTime();
             if (member.takesWrites()) {
                 try {
                     member.write(args.writeKey(), String.valueOf(count), CALL_TIMEOUT);
-                    recorder.recordWrite(System.nanoTime());
+                    recorder.recordWrite(sent, System.nanoTime());
                 } catch (Failure | RuntimeException e) {
                     if (!stopped) {
-                        recorder.writeFailed();
+                        recorder.writeFailed(sent);
                     }
                 }
+            } else if (firstAttempts.getCount() == 0 && members.stream().noneMatch(ProbeConnection::takesWrites)) {
+                recorder.writeBlocked(sent);
             }
             Thread.sleep(args.every());
         }
@@ -201,9 +206,10 @@ final class AvailabilityProber implements BackgroundTask {
 
     @Override
     public void phase(String host, String task, String module, boolean rolling) {
-        boolean transfersLeadership = rolling && module.equals(LeaderStepDownModule.SPEC.name());
+        Phase.Kind kind = module.equals(LeaderStepDownModule.SPEC.name()) ? Phase.Kind.TRANSFER : Phase.Kind.HOST;
         recorder.phase(
-                transfersLeadership ? TRANSFER_PHASE : rolling && !host.isEmpty() ? host : task, System.nanoTime());
+                rolling && !host.isEmpty() ? new Phase(kind, host) : new Phase(Phase.Kind.TASK, task),
+                System.nanoTime());
     }
 
     @Override
@@ -229,29 +235,23 @@ final class AvailabilityProber implements BackgroundTask {
                 interrupted = true;
             }
         }
-        recorder.end(System.nanoTime(), args.writes());
+        recorder.end(System.nanoTime());
         members.forEach(ProbeConnection::close);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        return AvailabilityText.fields(recorder.total(), phases());
-    }
-
-    /**
-     * Returns the statistics for each phase of the run. The leadership transfer phase is omitted if the leader never
-     * changed.
-     */
-    private SequencedMap<String, PhaseStatistics> phases() {
-        SequencedMap<String, PhaseStatistics> phases = recorder.byPhase();
-        PhaseStatistics transfer = phases.get(TRANSFER_PHASE);
-        if (transfer != null && transfer.leaderChanges == 0) {
-            phases.remove(TRANSFER_PHASE);
-        }
-        return phases;
+        return AvailabilityText.fields(recorder.total(), recorder.byPhase());
     }
 
     @Override
     public List<String> summary() {
-        return AvailabilityText.table(recorder.total(), phases(), args.writes(), args.every());
+        SummaryTable table = table().orElseThrow();
+        return Stream.concat(table.lines().stream(), Stream.of("(" + table.legend() + ")"))
+                .toList();
+    }
+
+    @Override
+    public Optional<SummaryTable> table() {
+        return Optional.of(AvailabilityText.table(recorder.total(), recorder.byPhase(), args.writes()));
     }
 }

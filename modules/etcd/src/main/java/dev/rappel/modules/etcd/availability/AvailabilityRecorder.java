@@ -2,106 +2,120 @@ package dev.rappel.modules.etcd.availability;
 
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
  * Records probe results for each phase of a run. This class is thread-safe, and all timestamps come from {@link
  * System#nanoTime}.
  *
- * <p>A gap is the time between two consecutive successful probes. It is attributed to the phase that contains its
- * midpoint, which is usually the phase that caused it.
+ * <p>A {@linkplain GapTracker gap} is attributed to the phase that contains its midpoint, which is usually the phase that
+ * caused it.
  */
 final class AvailabilityRecorder {
-    /** The name of the phase before the run reports its first task. */
-    static final String FIRST = "beginning";
+    /** The results of a phase. */
+    record PhaseResult(Phase phase, PhaseStatistics statistics) {}
 
-    private final SequencedMap<String, PhaseStatistics> phases = new LinkedHashMap<>();
-    private final List<Begin> begins = new ArrayList<>();
-    private final Map<String, Long> memberSuccess = new HashMap<>();
-    private final long start;
-    private Optional<Long> success = Optional.empty();
-    private Optional<Long> writeSuccess = Optional.empty();
+    /** An uninterrupted part of a phase. */
+    private record Segment(long start, Phase phase, PhaseStatistics statistics) {}
+
+    private final List<Segment> segments = new ArrayList<>();
+    private final Map<String, GapTracker> members = new HashMap<>();
+    private final GapTracker reads;
+    private final GapTracker writes;
     private long term;
+
+    /** When the latest read that saw {@link #term} was sent. */
+    private long termSeen;
 
     /** The statistics since the last sample. */
     private PhaseStatistics sample = new PhaseStatistics();
 
-    private record Begin(long at, PhaseStatistics tally) {}
-
     AvailabilityRecorder(long now) {
-        start = now;
-        phase(FIRST, now);
+        reads = new GapTracker(now);
+        writes = new GapTracker(now);
+        segments.add(new Segment(now, Phase.FIRST, new PhaseStatistics()));
     }
 
-    synchronized void phase(String name, long now) {
-        PhaseStatistics next = phases.computeIfAbsent(name, _ -> new PhaseStatistics());
-        if (!begins.isEmpty()) {
-            Begin last = begins.getLast();
-            if (last.tally() == next) {
-                return;
-            }
-            last.tally().nanos += now - last.at();
+    synchronized void phase(Phase phase, long now) {
+        if (!segments.getLast().phase().equals(phase)) {
+            current().nanos = now - segments.getLast().start();
+            segments.add(new Segment(now, phase, new PhaseStatistics()));
         }
-        begins.add(new Begin(now, next));
-    }
-
-    /** Records the time of a member's first probe, which is the starting point for measuring its downtime. */
-    synchronized void member(String host, long now) {
-        memberSuccess.putIfAbsent(host, now);
     }
 
     /** Records that a member answered the probe that was scheduled for it. */
-    synchronized void answered(String host, long now) {
-        Long before = memberSuccess.put(host, now);
-        if (before != null) {
-            at(before, now).memberGap(host, Duration.ofNanos(now - before));
-        }
+    synchronized void answered(String host, long sent, long now) {
+        GapTracker.Gap gap = member(host, sent).succeeded(sent, now);
+        at(gap).memberGap(host, gap.length());
+    }
+
+    /** Records that a member did not answer the probe that was scheduled for it. */
+    synchronized void missed(String host, long sent) {
+        member(host, sent).failed(sent);
+    }
+
+    private GapTracker member(String host, long firstProbe) {
+        return members.computeIfAbsent(host, _ -> new GapTracker(firstProbe));
     }
 
     /** Records a read that succeeded on some member. */
-    synchronized void served(long begun, long now, long seenTerm) {
-        PhaseStatistics tally = current();
-        tally.probes++;
-        tally.latencies.add(now - begun);
-        sample.latencies.add(now - begun);
-        success.ifPresent(before -> sample.gap(Duration.ofNanos(Math.max(0, now - before))));
-        success.filter(before -> now > before)
-                .ifPresent(before -> at(before, now).gap(Duration.ofNanos(now - before)));
-        success = Optional.of(later(success, now));
-        if (seenTerm > term) {
-            if (term != 0) {
-                tally.leaderChanges++;
-            }
+    synchronized void served(long sent, long now, long seenTerm) {
+        current().probes++;
+        current().latencies.add(now - sent);
+        sample.latencies.add(now - sent);
+        GapTracker.Gap gap = reads.succeeded(sent, now);
+        sample.gap(gap.length());
+        at(gap).gap(gap.length());
+        if (seenTerm > term && term != 0) {
+            electionPhase().leaderChanges++;
+        }
+        if (seenTerm >= term) {
             term = seenTerm;
+            termSeen = sent;
         }
     }
 
+    /** Returns the phase of an election that was just noticed. A transfer may have ended before the next probe. */
+    private PhaseStatistics electionPhase() {
+        for (Segment segment : segments.reversed()) {
+            if (segment.phase().kind() == Phase.Kind.TRANSFER) {
+                return segment.statistics();
+            } else if (segment.start() <= termSeen) {
+                break;
+            }
+        }
+        return current();
+    }
+
     /** Records a read that failed on all members. */
-    synchronized void failed() {
+    synchronized void failed(long sent) {
+        reads.failed(sent);
         current().probes++;
         current().errors++;
         sample.errors++;
     }
 
-    synchronized void recordWrite(long now) {
+    synchronized void recordWrite(long sent, long now) {
         current().writes++;
-        writeSuccess
-                .filter(before -> now > before)
-                .ifPresent(before -> at(before, now).writeGap(Duration.ofNanos(now - before)));
-        writeSuccess = Optional.of(later(writeSuccess, now));
+        GapTracker.Gap gap = writes.succeeded(sent, now);
+        at(gap).writeGap(gap.length());
     }
 
-    synchronized void writeFailed() {
+    synchronized void writeFailed(long sent) {
+        writes.failed(sent);
         current().writes++;
         current().writeErrors++;
         sample.errors++;
+    }
+
+    /** Records that a write was due, but no member could take it. */
+    synchronized void writeBlocked(long now) {
+        writes.failed(now);
     }
 
     /**
@@ -111,7 +125,7 @@ final class AvailabilityRecorder {
     synchronized Value.MapValue sample(long now) {
         PhaseStatistics last = sample;
         sample = new PhaseStatistics();
-        success.ifPresent(before -> last.gap(Duration.ofNanos(Math.max(0, now - before))));
+        reads.ongoing(now).ifPresent(gap -> last.gap(gap.length()));
         ResultBuilder figures = new ResultBuilder()
                 .put("latency_ms", new Value.Decimal(last.latencies.p99().toNanos() / 1e6))
                 .put("gap_ms", last.gap.toMillis())
@@ -121,52 +135,60 @@ final class AvailabilityRecorder {
     }
 
     /** Stops recording, and counts any outages that are still in progress. */
-    synchronized void end(long now, boolean writes) {
-        long read = success.orElse(start);
-        at(read, now).gap(Duration.ofNanos(now - read));
-        if (writes) {
-            long write = writeSuccess.orElse(start);
-            at(write, now).writeGap(Duration.ofNanos(now - write));
-        }
-        memberSuccess.forEach((host, before) -> at(before, now).memberGap(host, Duration.ofNanos(now - before)));
-        current().nanos += now - begins.getLast().at();
+    synchronized void end(long now) {
+        reads.ongoing(now).ifPresent(gap -> at(gap).gap(gap.length()));
+        writes.ongoing(now).ifPresent(gap -> at(gap).writeGap(gap.length()));
+        members.forEach((host, member) -> member.ongoing(now).ifPresent(gap -> at(gap).memberGap(host, gap.length())));
+        current().nanos = now - segments.getLast().start();
     }
 
     synchronized PhaseStatistics total() {
         PhaseStatistics total = new PhaseStatistics();
-        phases.values().forEach(total::addAll);
+        segments.forEach(segment -> total.addAll(segment.statistics()));
         return total;
     }
 
-    /** Returns the phases that had any probes, in the order in which they began. */
-    synchronized SequencedMap<String, PhaseStatistics> byPhase() {
-        SequencedMap<String, PhaseStatistics> copies = new LinkedHashMap<>();
-        phases.forEach((name, tally) -> {
-            if (!tally.isEmpty()) {
-                PhaseStatistics copy = new PhaseStatistics();
-                copy.addAll(tally);
-                copies.put(name, copy);
+    /**
+     * Returns the phases in which anything was measured, in the order in which they ended. A phase that recurs within
+     * one roll, or between two rolls, is listed once. A transfer without an election counts as part of its host.
+     */
+    synchronized List<PhaseResult> byPhase() {
+        List<PhaseResult> results = new ArrayList<>();
+        SequencedMap<Phase, PhaseStatistics> stretch = new LinkedHashMap<>();
+        for (Segment segment : segments) {
+            Phase phase = segment.phase();
+            if (phase.kind() == Phase.Kind.TRANSFER && segment.statistics().leaderChanges == 0) {
+                phase = new Phase(Phase.Kind.HOST, phase.name());
             }
-        });
-        return copies;
+            if (!stretch.isEmpty() && stretch.lastEntry().getKey().isRolling() != phase.isRolling()) {
+                drain(stretch, results);
+            }
+            PhaseStatistics merged = stretch.getOrDefault(phase, new PhaseStatistics());
+            merged.addAll(segment.statistics());
+            stretch.putLast(phase, merged);
+        }
+        drain(stretch, results);
+        return results;
     }
 
-    /** Returns the later of two timestamps. Responses may be recorded out of order. */
-    private static long later(Optional<Long> before, long now) {
-        return before.filter(b -> b > now).orElse(now);
+    private static void drain(Map<Phase, PhaseStatistics> stretch, List<PhaseResult> results) {
+        stretch.forEach((phase, statistics) -> {
+            if (!statistics.isEmpty()) {
+                results.add(new PhaseResult(phase, statistics));
+            }
+        });
+        stretch.clear();
     }
 
     private PhaseStatistics current() {
-        return begins.getLast().tally();
+        return segments.getLast().statistics();
     }
 
-    private PhaseStatistics at(long from, long to) {
-        long middle = from + (to - from) / 2 - start;
-        for (Begin begin : begins.reversed()) {
-            if (begin.at() - start <= middle) {
-                return begin.tally();
-            }
-        }
-        return begins.getFirst().tally();
+    private PhaseStatistics at(GapTracker.Gap gap) {
+        return segments.reversed().stream()
+                .filter(segment -> segment.start() <= gap.middle())
+                .findFirst()
+                .orElse(segments.getFirst())
+                .statistics();
     }
 }

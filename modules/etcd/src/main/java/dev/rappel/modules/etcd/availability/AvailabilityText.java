@@ -1,13 +1,16 @@
 package dev.rappel.modules.etcd.availability;
 
+import dev.rappel.engine.module.SummaryTable;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.availability.AvailabilityRecorder.PhaseResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats availability statistics for the terminal and the journal. */
 final class AvailabilityText {
@@ -17,8 +20,7 @@ final class AvailabilityText {
      */
     private static final Duration MIN_OUTAGE = Duration.ofMillis(250);
 
-    private static final String LEGEND =
-            "(gap: the longest time without a successful read; away: the longest downtime of a single member)";
+    private static final String LEGEND = "gap: the longest time in which a probe was waiting and none succeeded";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final double MILLIS = 1e3;
@@ -38,78 +40,60 @@ final class AvailabilityText {
                 + " probes)";
     }
 
-    /**
-     * Formats a table with one row per phase.
-     *
-     * @param every the probe interval, which is added to the threshold for reporting a member's gap
-     */
-    static List<String> table(
-            PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases, boolean writes, Duration every) {
-        Duration outageThreshold = every.plus(MIN_OUTAGE);
+    /** Returns a table with one row per phase, and one for the whole run. */
+    static SummaryTable table(PhaseStatistics total, List<PhaseResult> phases, boolean writes) {
+        List<SummaryTable.Column> columns = new ArrayList<>();
+        columns.add(new SummaryTable.Column("phase", false));
+        Stream.concat(
+                        Stream.of("time", "reads", "errors", "gap", "p99"),
+                        writes ? Stream.of("writes", "errors", "gap") : Stream.empty())
+                .forEach(heading -> columns.add(new SummaryTable.Column(heading, true)));
+        columns.add(new SummaryTable.Column("events", false));
         List<List<String>> rows = new ArrayList<>();
-        rows.add(cells(
-                writes,
-                List.of("phase", "time", "probes", "errors", "longest gap", "p99"),
-                List.of("writes", "failed", "longest gap"),
-                List.of("elections", "away")));
-        phases.forEach((name, statistics) -> rows.add(row(name, statistics, writes, outageThreshold)));
-        rows.add(row("all", total, writes, outageThreshold));
-        int columns = rows.getFirst().size();
-        int[] widths = new int[columns];
-        rows.forEach(row -> {
-            for (int i = 0; i < columns; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        });
-        List<String> lines = new ArrayList<>();
-        rows.forEach(row -> lines.add(formatRow(row, widths)));
-        lines.add(LEGEND);
-        return lines;
-    }
-
-    private static List<String> row(String name, PhaseStatistics statistics, boolean writes, Duration outageThreshold) {
-        return cells(
-                writes,
-                List.of(
-                        name,
-                        time(Duration.ofNanos(statistics.nanos)),
-                        count(statistics.probes),
-                        count(statistics.errors),
-                        time(statistics.gap),
-                        time(statistics.latencies.p99())),
-                List.of(count(statistics.writes), count(statistics.writeErrors), time(statistics.writeGap)),
-                List.of(
-                        count(statistics.leaderChanges),
-                        statistics.memberGaps.entrySet().stream()
-                                .filter(e -> e.getValue().compareTo(outageThreshold) >= 0)
-                                .map(e -> e.getKey() + " " + time(e.getValue()))
-                                .collect(Collectors.joining(", "))));
-    }
-
-    private static List<String> cells(boolean writes, List<String> reads, List<String> ofWrites, List<String> rest) {
-        List<String> cells = new ArrayList<>(reads);
-        if (writes) {
-            cells.addAll(ofWrites);
+        for (PhaseResult result : phases) {
+            PhaseStatistics statistics = result.statistics();
+            rows.add(row(
+                    result.phase().label(),
+                    statistics,
+                    writes,
+                    Stream.concat(outages(statistics), elections(statistics))));
         }
-        cells.addAll(rest);
+        rows.add(row("all", total, writes, elections(total)));
+        return new SummaryTable(columns, rows, LEGEND);
+    }
+
+    private static List<String> row(String name, PhaseStatistics statistics, boolean writes, Stream<String> events) {
+        List<String> cells = new ArrayList<>(List.of(
+                name,
+                time(Duration.ofNanos(statistics.nanos)),
+                count(statistics.probes),
+                count(statistics.errors),
+                time(statistics.gap),
+                statistics.probes == statistics.errors ? "-" : time(statistics.latencies.p99())));
+        if (writes) {
+            cells.addAll(List.of(count(statistics.writes), count(statistics.writeErrors), time(statistics.writeGap)));
+        }
+        cells.add(events.collect(Collectors.joining(", ")));
         return cells;
     }
 
-    /** Pads a row, aligning text left and numbers right. */
-    private static String formatRow(List<String> row, int[] widths) {
-        StringBuilder line = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            String blank = " ".repeat(widths[i] - row.get(i).length());
-            boolean word = i == 0 || i == widths.length - 1;
-            line.append(i == 0 ? "" : "  ").append(word ? row.get(i) + blank : blank + row.get(i));
-        }
-        return line.toString().stripTrailing();
+    private static Stream<String> outages(PhaseStatistics statistics) {
+        return statistics.memberGaps.entrySet().stream()
+                .filter(member -> member.getValue().compareTo(MIN_OUTAGE) >= 0)
+                .map(member -> member.getKey() + " down " + time(member.getValue()));
     }
 
-    static Value.MapValue fields(PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases) {
+    private static Stream<String> elections(PhaseStatistics statistics) {
+        return statistics.leaderChanges == 0
+                ? Stream.empty()
+                : Stream.of(QuantityText.count(statistics.leaderChanges, "election"));
+    }
+
+    static Value.MapValue fields(PhaseStatistics total, List<PhaseResult> phases) {
         List<Value> items = new ArrayList<>();
-        phases.forEach((name, statistics) -> items.add(
-                numbers(new ResultBuilder().put("phase", name), statistics).fields()));
+        phases.forEach(result -> items.add(
+                numbers(new ResultBuilder().put("phase", result.phase().key()), result.statistics())
+                        .fields()));
         return numbers(new ResultBuilder(), total)
                 .put("phases", new Value.ListValue(items))
                 .fields();

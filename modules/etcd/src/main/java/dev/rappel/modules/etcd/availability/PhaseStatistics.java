@@ -21,7 +21,7 @@ final class PhaseStatistics {
     Duration writeGap = Duration.ZERO;
 
     boolean isEmpty() {
-        return probes + errors + writes + writeErrors == 0;
+        return probes + writes + leaderChanges == 0 && gap.isZero() && memberGaps.isEmpty();
     }
 
     void gap(Duration seen) {

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * Waits until the cluster is healthy, runs one version everywhere and holds the same data on all
@@ -72,6 +74,18 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         // Hashing is expensive, so it runs only after all cheap checks pass.
         DataComparison data = DataComparison.at(host, connections, cluster, args.hashTimeout());
         data.checkNoWritesLost(args.revision());
+        if (data.findings().isEmpty()) {
+            host.reportOutcome("%s healthy on %s, identical data (%s, revision %d)"
+                    .formatted(
+                            QuantityText.count(cluster.answered().size(), "member"),
+                            cluster.answered().stream()
+                                    .map(member -> member.status().version())
+                                    .distinct()
+                                    .sorted()
+                                    .collect(Collectors.joining(" and ")),
+                            QuantityText.count(data.keys(), "key"),
+                            data.revision()));
+        }
         return new State(data.findings(), data.keys());
     }
 

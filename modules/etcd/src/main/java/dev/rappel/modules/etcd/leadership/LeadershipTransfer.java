@@ -69,19 +69,20 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
             Optional<MemberReport.Answered> leader =
                     state.on(host.name()).filter(s -> s.status().isLeader());
             if (leader.isEmpty()) {
-                return Optional.empty(); // leadership has already moved
+                host.reportOutcome("leadership had already moved from " + host.name());
+                return Optional.empty();
             }
             MemberReport.Answered successor = chooseSuccessor(state, host.name(), wanted, host::isPending)
                     .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "leadership stays on " + host.name())
                             .why("no other voter is healthy")
                             .help("start the other members first"));
-            host.reportProgress("leadership " + host.name() + " → " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
                 if (tryTransfer(
                         host,
                         rpc,
                         successor.status().id(),
                         leader.get().status().raftTerm())) {
+                    host.reportOutcome("leadership " + host.name() + " → " + successor.host());
                     return Optional.of(successor.host());
                 }
             } catch (Failure refused) {

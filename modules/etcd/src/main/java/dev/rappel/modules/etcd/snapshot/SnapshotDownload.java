@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.snapshot;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
@@ -76,7 +77,8 @@ final class SnapshotDownload {
                 Files.deleteIfExists(part);
             }
             SnapshotRetention.apply(file, stem, args.keep());
-            host.reportProgress("saved as " + file + ", with restore instructions next to it");
+            host.reportOutcome(
+                    "%s (%s, revision %d, verified)".formatted(file, QuantityText.size(taken.size()), revision));
             return new ResultBuilder()
                     .put("path", file.toString())
                     .put("sha256", taken.sha256())

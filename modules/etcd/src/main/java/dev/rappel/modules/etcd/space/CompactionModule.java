@@ -99,8 +99,9 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                 throw TimeLimitHelp.of(failure, call.args().timeout(), DefragArguments.TIMEOUT);
             }
             long after = rpc.status().dbInUse();
-            host.reportProgress("%s of %s in use were old revisions; %s remain in use for %s"
+            host.reportOutcome("compacted to revision %d; %s of %s in use were old revisions; %s remain in use for %s"
                     .formatted(
+                            oldest,
                             QuantityText.size(Math.max(0, before - after)),
                             QuantityText.size(before),
                             QuantityText.size(after),

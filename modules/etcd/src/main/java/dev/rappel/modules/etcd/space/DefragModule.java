@@ -168,7 +168,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                     host,
                     "the defragmented database is in use, but may not survive a power failure yet",
                     List.of(sync));
-            host.reportProgress("%s → %s"
+            host.reportOutcome("database %s → %s"
                     .formatted(
                             QuantityText.size(before),
                             QuantityText.size(rpc.status().dbSize())));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class AvailabilityRecorderTest {
@@ -13,78 +12,91 @@ final class AvailabilityRecorderTest {
     private final AvailabilityRecorder recorder = new AvailabilityRecorder(0);
 
     @Test
-    void a_gap_is_the_time_between_two_answers_and_belongs_to_the_phase_that_holds_its_middle() {
+    void the_probe_interval_is_not_a_gap() {
+        for (int at = 200; at <= 1_000; at += 200) {
+            recorder.answered("h1", (at - 1) * MILLI, at * MILLI);
+            recorder.recordWrite((at - 1) * MILLI, at * MILLI);
+            served(at);
+        }
+        recorder.end(1_150 * MILLI);
+
+        assertThat(List.of(recorder.total().gap, recorder.total().writeGap)).containsOnly(Duration.ofMillis(1));
+        assertThat(recorder.total().memberGaps).containsEntry("h1", Duration.ofMillis(1));
+    }
+
+    @Test
+    void a_gap_lasts_from_the_first_unanswered_read_and_belongs_to_the_phase_of_its_midpoint() {
         served(10);
-        phase("h1", 20);
-        served(120);
-        phase("h2", 130);
+        host("h1", 20);
+        recorder.failed(30 * MILLI);
+        recorder.failed(90 * MILLI);
+        host("h2", 130);
         served(140);
-        recorder.end(150 * MILLI, false);
+        recorder.end(150 * MILLI);
+
         assertThat(tally("h1").gap).isEqualTo(Duration.ofMillis(110));
-        assertThat(tally("h2").gap).isEqualTo(Duration.ofMillis(20));
-        assertThat(tally(AvailabilityRecorder.FIRST).gap).isZero(); // nobody was asked before
-        assertThat(recorder.total().gap).isEqualTo(Duration.ofMillis(110));
+        assertThat(tally("h2").gap).isZero();
     }
 
     @Test
     void one_member_being_down_is_not_a_cluster_gap() {
-        recorder.member("h1", 0);
-        recorder.member("h2", 0);
+        recorder.missed("h1", 0);
         for (int at = 10; at <= 1_000; at += 10) {
-            recorder.answered("h2", at * MILLI);
+            recorder.answered("h2", (at - 1) * MILLI, at * MILLI);
             served(at);
         }
-        recorder.answered("h1", 1_000 * MILLI);
-        recorder.end(1_000 * MILLI, false);
-        assertThat(recorder.total().gap).isEqualTo(Duration.ofMillis(10));
-        assertThat(recorder.total().memberGaps)
-                .containsEntry("h1", Duration.ofSeconds(1))
-                .containsEntry("h2", Duration.ofMillis(10));
-        assertThat(all(recorder, Duration.ofMillis(10))).startsWith("all").endsWith("h1 1.0 s");
-        assertThat(all(recorder, Duration.ofSeconds(1))).doesNotContain("h1");
-    }
+        recorder.served(0, 1_002 * MILLI, 1); // the read that waited for h1
+        recorder.answered("h1", 999 * MILLI, 1_000 * MILLI);
+        recorder.end(1_005 * MILLI);
 
-    private static String all(AvailabilityRecorder recorder, Duration every) {
-        return AvailabilityText.table(recorder.total(), recorder.byPhase(), false, every)
-                .reversed()
-                .get(1);
+        assertThat(recorder.total().gap).isEqualTo(Duration.ofMillis(2));
+        assertThat(AvailabilityText.table(recorder.total(), recorder.byPhase(), false)
+                        .rows()
+                        .getFirst())
+                .last()
+                .isEqualTo("h1 down 1.0 s");
     }
 
     @Test
     void reports_a_final_gap_even_without_any_success() {
-        recorder.member("h1", 0);
-        recorder.failed();
-        recorder.end(3_000 * MILLI, true);
-        assertThat(recorder.total().gap).isEqualTo(Duration.ofSeconds(3));
+        recorder.failed(0);
+        recorder.writeBlocked(0);
+        recorder.end(3_000 * MILLI);
+
         assertThat(recorder.total().writeGap).isEqualTo(Duration.ofSeconds(3));
-        assertThat(AvailabilityText.line(recorder.total()))
-                .isEqualTo("1 error, longest gap 3.0 s, p99 0 ms  (1 probes)");
+        assertThat(AvailabilityText.line(recorder.total())).startsWith("1 error, longest gap 3.0 s");
     }
 
     @Test
     void every_growth_of_the_term_is_an_election_but_the_first_one_seen_is_not() {
-        recorder.served(0, 1, 7);
-        recorder.served(0, 2, 7);
-        phase("hand-over", 1);
-        recorder.served(0, 2 * MILLI, 8);
-        recorder.served(0, 3 * MILLI, 7); // a member that does not know yet
-        recorder.served(0, 4 * MILLI, 8);
-        assertThat(tally("hand-over").leaderChanges).isEqualTo(1);
+        for (long term : new long[] {7, 7, 8, 7, 8}) {
+            recorder.served(0, MILLI, term);
+        }
+
         assertThat(recorder.total().leaderChanges).isEqualTo(1);
     }
 
     @Test
-    void a_phase_that_comes_again_goes_on_where_it_was_and_empty_ones_are_left_out() {
-        phase("h1", 0);
-        served(1);
-        phase("hand-over", 2);
-        phase("h1", 3);
-        phase("h1", 4);
+    void phases_are_in_order_and_an_election_noticed_late_belongs_to_its_transfer() {
+        recorder.phase(new Phase(Phase.Kind.TASK, "Check"), 0);
         served(5);
-        recorder.end(10 * MILLI, false);
-        assertThat(recorder.byPhase().keySet()).containsExactly("h1");
-        assertThat(tally("h1").nanos).isEqualTo(9 * MILLI);
-        assertThat(tally("h1").probes).isEqualTo(2);
+        for (int i = 1; i <= 3; i++) {
+            host("h" + i, i * 100L);
+            served(i * 100L + 5);
+            recorder.phase(new Phase(Phase.Kind.TRANSFER, "h" + i), (i * 100L + 10) * MILLI);
+            host("h" + i, i * 100L + 20);
+            recorder.served((i * 100L + 30) * MILLI, (i * 100L + 31) * MILLI, i == 3 ? 2 : 1);
+        }
+        recorder.phase(new Phase(Phase.Kind.TASK, "Check"), 400 * MILLI);
+        served(405);
+        recorder.end(410 * MILLI);
+
+        assertThat(recorder.byPhase())
+                .extracting(result -> result.phase().key())
+                .containsExactly("Check", "h1", "h2", "hand-over", "h3", "Check");
+        assertThat(tally("hand-over").leaderChanges).isEqualTo(1);
+        assertThat(tally("h1").nanos).isEqualTo(100 * MILLI);
+        assertThat(tally("h3").nanos).isEqualTo(90 * MILLI);
     }
 
     @Test
@@ -116,11 +128,15 @@ final class AvailabilityRecorderTest {
         recorder.served((millis - 1) * MILLI, millis * MILLI, 1);
     }
 
-    private void phase(String name, long millis) {
-        recorder.phase(name, millis * MILLI);
+    private void host(String name, long millis) {
+        recorder.phase(new Phase(Phase.Kind.HOST, name), millis * MILLI);
     }
 
     private PhaseStatistics tally(String phase) {
-        return Objects.requireNonNull(recorder.byPhase().get(phase), phase);
+        return recorder.byPhase().stream()
+                .filter(result -> result.phase().key().equals(phase))
+                .findFirst()
+                .orElseThrow()
+                .statistics();
     }
 }

@@ -46,7 +46,7 @@ record Switchover(PatroniQuery query) {
             Optional<String> leader =
                     query.now().leader().map(ClusterMember::name).filter(name -> !name.equals(self));
             if (leader.isPresent()) {
-                query.host().reportProgress("switchover " + self + " → " + leader.get());
+                query.host().reportOutcome("switchover " + self + " → " + leader.get());
                 return;
             }
             if (time.isOver()) {

@@ -42,6 +42,7 @@ import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.PlannedUnitState;
@@ -272,7 +273,8 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             run(host, act, step);
         }
         Step watch = PlannedMemberStart.of(act).supervisor().watch(act.subject());
-        awaitServing(host, act, call.args(), () -> run(host, act, watch));
+        String version = awaitServing(host, act, call.args(), () -> run(host, act, watch));
+        host.reportOutcome(act.subject() + (act.startsService() ? " started" : " restarted") + ", serving " + version);
         requireNoNewAlarm(host, call, known);
         if (act.startsService()) { // the service guard verifies a restart
             PeerConnections.afterStart(host, connections(call), ClusterSurvey.of(host, connections(call)))
@@ -356,17 +358,18 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
      * after joining the cluster, and may still exit because it cannot serve clients. The read also
      * proves that the member has caught up, which the guard of the next restart requires.
      */
-    private static void awaitServing(HostAccess host, Act act, MemberRestartArguments args, Watch watch)
+    private static String awaitServing(HostAccess host, Act act, MemberRestartArguments args, Watch watch)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(PlannedMemberStart.of(act).time());
         while (true) {
             try (EtcdClient rpc = MemberConnector.open(host, args.access())) {
-                if (rpc.status().learner()) {
+                MemberStatus status = rpc.status();
+                if (status.learner()) {
                     var _ = rpc.serializableRead(READ_TIMEOUT);
                 } else {
                     var _ = rpc.read(READ_TIMEOUT);
                 }
-                return;
+                return status.version();
             } catch (Failure failure) {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
                     throw failure;

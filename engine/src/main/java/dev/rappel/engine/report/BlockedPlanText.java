@@ -1,0 +1,150 @@
+package dev.rappel.engine.report;
+
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Explains why a plan is blocked: each cause once, with the hosts and tasks that it affects. */
+public final class BlockedPlanText {
+    private static final String SUMMARY = "the plan is blocked; nothing was touched";
+
+    /**
+     * @param alone whether the task runs on no other host
+     */
+    private record Blocker(String host, boolean alone, String task, PlannedOutcome.Blocked outcome) {
+        /** Returns the summary, unless it only repeats the task's title. */
+        HostText what() {
+            return new HostText(host, outcome.what().equals(task) ? "" : outcome.what());
+        }
+
+        HostText why() {
+            return new HostText(host, outcome.why());
+        }
+
+        HostText help() {
+            return new HostText(host, outcome.help());
+        }
+
+        boolean hasSameCause(Blocker other) {
+            return why().isLike(other.why())
+                    && (outcome.what().equals(other.outcome.what()) || what().isLike(other.what()));
+        }
+    }
+
+    private record Cause(List<Blocker> blockers) {
+        String hosts() {
+            return HostNameRanges.brief(
+                    blockers.stream().map(Blocker::host).distinct().toList());
+        }
+
+        String tasks() {
+            long others = blockers.stream().map(Blocker::task).distinct().count() - 1;
+            return blockers.getFirst().task() + (others == 0 ? "" : ", and " + QuantityText.count(others, "more task"));
+        }
+
+        String summary() {
+            return blockers.stream().allMatch(Blocker::alone) ? tasks() : hosts() + ": " + tasks();
+        }
+
+        String why() {
+            return String.join(
+                    "\n",
+                    distinct(blocker -> new HostText(
+                            blocker.host(),
+                            Stream.of(blocker.what().text(), blocker.why().text())
+                                    .filter(part -> !part.isBlank())
+                                    .collect(Collectors.joining(": ")))));
+        }
+
+        String help() {
+            return String.join("\n", distinct(Blocker::help));
+        }
+
+        private List<String> distinct(Function<Blocker, HostText> part) {
+            return HostText.distinct(blockers.stream().map(part).toList());
+        }
+    }
+
+    private final List<Cause> causes = new ArrayList<>();
+
+    public BlockedPlanText(Plan plan) {
+        plan.plays().stream().flatMap(play -> play.tasks().stream()).forEach(this::add);
+    }
+
+    private void add(TaskPlan task) {
+        for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
+            for (PlannedOutcome outcome : hostPlan.iterations()) {
+                if (outcome instanceof PlannedOutcome.Blocked blocked) {
+                    add(new Blocker(hostPlan.host(), task.hostPlans().size() == 1, task.title(), blocked));
+                }
+            }
+        }
+    }
+
+    private void add(Blocker blocker) {
+        causes.stream()
+                .filter(cause -> cause.blockers().getFirst().hasSameCause(blocker))
+                .findFirst()
+                .ifPresentOrElse(
+                        cause -> cause.blockers().add(blocker),
+                        () -> causes.add(new Cause(new ArrayList<>(List.of(blocker)))));
+    }
+
+    /** Returns the causes in the order of their first task; empty if the plan is not blocked. */
+    List<String> lines(OutputSanitizer style) {
+        List<String> lines = new ArrayList<>();
+        for (Cause cause : causes) {
+            lines.addAll(style.wrap(
+                    0,
+                    "  " + style.paint(TextStyle.ERROR, "x") + " ",
+                    style.paint(TextStyle.BOLD, cause.hosts()) + "  " + style.line(cause.tasks())));
+            lines.addAll(OutputSanitizer.withPrefix(
+                    "    why:  ",
+                    cause.why()
+                            .lines()
+                            .flatMap(line -> style.wrap(10, "", style.line(line)).stream())
+                            .toList()));
+            // Not wrapped, so that its commands can be copied.
+            lines.addAll(OutputSanitizer.withPrefix(
+                    "    help: ", cause.help().lines().map(style::line).toList()));
+        }
+        return lines;
+    }
+
+    /** Returns the refusal of a run whose causes have been printed with its plan. */
+    public Failure refusal() {
+        return Failure.of(Failure.Kind.REFUSED, SUMMARY);
+    }
+
+    /** Returns the causes as the failure of a playbook whose plan is not shown. */
+    public Failure failure() {
+        Failure all = refusalWithCauses();
+        Cause first = causes.getFirst();
+        return causes.size() == 1
+                ? Failure.of(all.kind(), first.summary()).why(first.why()).help(all.help())
+                : Failure.of(all.kind(), QuantityText.count(causes.size(), "problem"))
+                        .why(all.why())
+                        .help(all.help());
+    }
+
+    /** Returns the refusal of a run, with its causes. */
+    public Failure refusalWithCauses() {
+        return refusal()
+                .why(causes.stream()
+                        .map(cause -> cause.summary() + ": " + cause.why())
+                        .collect(Collectors.joining("\n")))
+                .help(causes.stream()
+                        .map(Cause::help)
+                        .filter(help -> !help.isEmpty())
+                        .distinct()
+                        .collect(Collectors.joining("\n")));
+    }
+}

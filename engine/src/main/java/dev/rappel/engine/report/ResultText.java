@@ -1,0 +1,121 @@
+package dev.rappel.engine.report;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/**
+ * Renders a run that changes nothing: only its messages, the results of its checks, and its failure. Hosts with the
+ * same message share one line, and the message of a task that runs on a single host is printed as it is.
+ */
+public final class ResultText implements RunText {
+    private record Message(int iteration, String text) {}
+
+    private final OutputSanitizer style;
+    private final EventText log;
+
+    /** The messages of the current task, with the hosts that have each. */
+    private final SequencedMap<Message, List<String>> pending = new LinkedHashMap<>();
+
+    private Optional<TaskPlace> current = Optional.empty();
+    private Optional<Plan> plan = Optional.empty();
+    private boolean printed;
+
+    public ResultText(OutputSanitizer style) {
+        this.style = style;
+        this.log = new EventText(style, false);
+    }
+
+    /** Renders the messages among the events of a plan that is not run. */
+    public static List<String> withoutRun(OutputSanitizer style, Plan plan, List<Event> events) {
+        ResultText text = new ResultText(style);
+        text.plan = Optional.of(plan);
+        List<String> lines = new ArrayList<>();
+        events.forEach(event -> lines.addAll(text.lines(event)));
+        lines.addAll(text.flush());
+        return lines;
+    }
+
+    @Override
+    public List<String> lines(Event event) {
+        List<String> logged = log.lines(event);
+        List<String> lines = switch (event) {
+            case Event.RunStarted started -> {
+                plan = Optional.of(started.plan());
+                yield List.of();
+            }
+            case Event.TaskStarted(var _, TaskPlace place) -> enter(place);
+            case Event.Message message -> logged.isEmpty() ? List.of() : add(message);
+            case Event.PlayStarted _, Event.OrderDecided _ -> List.of();
+            case Event.RunEnded ended
+            when ended.failure().isEmpty() -> {
+                List<String> rest = flush();
+                yield printed || !rest.isEmpty() || !plan.orElseThrow().isReadOnly() ? rest : List.of(logged.getLast());
+            }
+            default ->
+                logged.isEmpty()
+                        ? logged
+                        : Stream.concat(flush().stream(), logged.stream()).toList();
+        };
+        printed |= !lines.isEmpty();
+        return lines;
+    }
+
+    private List<String> enter(TaskPlace place) {
+        boolean sameTask = current.filter(task -> task.play() == place.play() && task.task() == place.task())
+                .isPresent();
+        List<String> lines = sameTask ? List.of() : flush();
+        current = Optional.of(place);
+        return lines;
+    }
+
+    private List<String> add(Event.Message message) {
+        List<String> earlier = enter(message.place());
+        pending.computeIfAbsent(new Message(message.place().iteration(), message.text()), _ -> new ArrayList<>())
+                .add(message.place().host());
+        return earlier;
+    }
+
+    private List<String> flush() {
+        if (pending.isEmpty()) {
+            return List.of();
+        }
+        TaskPlace place = current.orElseThrow();
+        PlayPlan play = plan.orElseThrow().plays().get(place.play());
+        boolean bare = play.tasks().get(place.task()).hostPlans().size() == 1
+                && plan.orElseThrow().request().task().isEmpty();
+        // Hosts finish in any order, but identical runs should print identical lines.
+        Comparator<String> inPlayOrder = Comparator.comparingInt(play.hosts()::indexOf);
+        pending.values().forEach(hosts -> hosts.sort(inPlayOrder));
+        List<String> lines = new ArrayList<>();
+        pending.entrySet().stream()
+                .sorted(Comparator.comparing(entry -> entry.getValue().getFirst(), inPlayOrder))
+                .forEach(entry -> lines.addAll(style.message(
+                        0, bare ? "" : prefix(entry.getValue()), entry.getKey().text())));
+        pending.clear();
+        return lines;
+    }
+
+    private String prefix(List<String> hosts) {
+        return " " + style.paint(TextStyle.UNKNOWN, "·") + " " + style.line(HostNameRanges.brief(hosts)) + "  ";
+    }
+
+    @Override
+    public boolean showsOutput() {
+        return false;
+    }
+
+    @Override
+    public boolean logsProgress() {
+        return false;
+    }
+}
