@@ -1,5 +1,7 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.playbook.model.ResultRules;
+
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Act;
@@ -377,7 +379,11 @@ public final class Planner {
         }
     }
 
+    /** Native tasks do not count: saved plans show the tasks after them as known, and must stay valid. */
     private boolean mayChangeHost(Task task, CallResolution call) {
+        if (task.results().equals(ResultRules.NATIVE)) {
+            return false;
+        }
         return call instanceof CallResolution.Ready<?, ?> ready
                 ? ready.mayChangeHost()
                 : !calls.modules().module(task.module()).isReadOnly();
