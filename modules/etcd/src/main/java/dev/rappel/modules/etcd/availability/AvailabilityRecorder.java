@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.availability;
 
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -50,8 +51,11 @@ final class AvailabilityRecorder {
 
     /** Records that a member answered the probe that was scheduled for it. */
     synchronized void answered(String host, long sent, long now) {
-        GapTracker.Gap gap = member(host, sent).succeeded(sent, now);
-        at(gap).memberGap(host, gap.length());
+        GapTracker member = member(host, sent);
+        // A member that is slow, but answers every probe, is not down.
+        boolean wasDown = member.ongoing(now).isPresent();
+        GapTracker.Gap gap = member.succeeded(sent, now);
+        at(gap).memberGap(host, wasDown ? gap.length() : Duration.ZERO);
     }
 
     /** Records that a member did not answer the probe that was scheduled for it. */
@@ -149,7 +153,7 @@ final class AvailabilityRecorder {
     }
 
     /**
-     * Returns the phases in which anything was measured, in the order in which they ended. A phase that recurs within
+     * Returns the phases that have anything to show, in the order in which they ended. A phase that recurs within
      * one roll, or between two rolls, is listed once. A transfer without an election counts as part of its host.
      */
     synchronized List<PhaseResult> byPhase() {

@@ -14,12 +14,6 @@ import java.util.stream.Stream;
 
 /** Formats availability statistics for the terminal and the journal. */
 final class AvailabilityText {
-    /**
-     * The shortest time without a response for which a member is reported as unavailable. Shorter pauses are normal
-     * under load.
-     */
-    private static final Duration MIN_OUTAGE = Duration.ofMillis(250);
-
     private static final String LEGEND = "gap: the longest time in which a probe was waiting and none succeeded";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -79,7 +73,7 @@ final class AvailabilityText {
 
     private static Stream<String> outages(PhaseStatistics statistics) {
         return statistics.memberGaps.entrySet().stream()
-                .filter(member -> member.getValue().compareTo(MIN_OUTAGE) >= 0)
+                .filter(member -> member.getValue().isPositive())
                 .map(member -> member.getKey() + " down " + time(member.getValue()));
     }
 

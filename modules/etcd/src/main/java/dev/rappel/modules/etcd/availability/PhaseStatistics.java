@@ -6,6 +6,9 @@ import java.util.TreeMap;
 
 /** The probe statistics of one phase. Not thread-safe; guarded by {@link AvailabilityRecorder}. */
 final class PhaseStatistics {
+    /** Shorter gaps are normal under load. */
+    private static final Duration MIN_NOTABLE_GAP = Duration.ofMillis(250);
+
     final LatencyHistogram latencies = new LatencyHistogram();
 
     /** The longest time for which each member was unresponsive, keyed by host name. */
@@ -20,8 +23,11 @@ final class PhaseStatistics {
     Duration gap = Duration.ZERO;
     Duration writeGap = Duration.ZERO;
 
+    /** Whether the phase was too short for a probe, and no election or outage is attributed to it. */
     boolean isEmpty() {
-        return probes + writes + leaderChanges == 0 && gap.isZero() && memberGaps.isEmpty();
+        return probes + writes + leaderChanges == 0
+                && max(gap, writeGap).compareTo(MIN_NOTABLE_GAP) < 0
+                && memberGaps.values().stream().allMatch(Duration::isZero);
     }
 
     void gap(Duration seen) {

@@ -65,6 +65,8 @@ final class ProbeConnection {
         if (!ours) {
             throw wrongCluster();
         }
+        // Like any client with several endpoints, the prober turns to another member instead of waiting for this one.
+        rpc.disableRetries();
         Objects.requireNonNull(open.getAndSet(Optional.of(rpc))).ifPresent(EtcdClient::close);
         if (closed) {
             close();

@@ -76,6 +76,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                     .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "leadership stays on " + host.name())
                             .why("no other voter is healthy")
                             .help("start the other members first"));
+            host.reportProgress("transferring leadership to " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
                 if (tryTransfer(
                         host,

@@ -135,6 +135,11 @@ public final class EtcdClient implements AutoCloseable {
         connection.resetBackoff();
     }
 
+    /** Makes later calls fail at once if the connection cannot be established, instead of outlasting their deadline. */
+    public void disableRetries() {
+        connection.disableRetries();
+    }
+
     private <A> A callKv(String asked, Duration deadline, Function<KVGrpc.KVBlockingStub, A> work)
             throws Failure, InterruptedException {
         return connection.invoke(asked, KVGrpc::newBlockingStub, deadline, work);

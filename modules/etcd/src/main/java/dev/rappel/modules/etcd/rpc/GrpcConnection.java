@@ -54,6 +54,7 @@ final class GrpcConnection implements AutoCloseable {
     private final Optional<Value.Secret> token;
     private final AtomicBoolean disconnected;
     private volatile boolean answered;
+    private volatile boolean retries = true;
 
     private GrpcConnection(
             RpcFailureExplainer explainer,
@@ -200,6 +201,10 @@ final class GrpcConnection implements AutoCloseable {
         bare.resetConnectBackoff();
     }
 
+    void disableRetries() {
+        retries = false;
+    }
+
     /**
      * Returns the bridge between Netty and the SSH tunnel, so that other protocols served at the same address can
      * share it.
@@ -249,7 +254,7 @@ final class GrpcConnection implements AutoCloseable {
             answered = true;
             return answer;
         } catch (StatusRuntimeException e) {
-            if (isUnsent(e) && !Thread.currentThread().isInterrupted()) {
+            if (retries && isUnsent(e) && !Thread.currentThread().isInterrupted()) {
                 return retryUnsent(action, work);
             }
             if (Thread.interrupted()) {

@@ -21,7 +21,7 @@ final class AvailabilityRecorderTest {
         recorder.end(1_150 * MILLI);
 
         assertThat(List.of(recorder.total().gap, recorder.total().writeGap)).containsOnly(Duration.ofMillis(1));
-        assertThat(recorder.total().memberGaps).containsEntry("h1", Duration.ofMillis(1));
+        assertThat(recorder.total().memberGaps).containsEntry("h1", Duration.ZERO);
     }
 
     @Test
