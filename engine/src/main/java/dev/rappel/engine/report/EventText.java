@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** Renders a run as a log of everything that it changes, verifies or fails at. */
 public final class EventText implements RunText {
     private static final int MAX_HOST_WIDTH = 24;
+    private static final int MIN_LABEL_WIDTH = 12;
 
     /** Descriptions longer than this are not repeated for each host. */
     private static final int MAX_REPEATED_LENGTH = 160;
@@ -127,8 +128,10 @@ public final class EventText implements RunText {
                         .mapToInt(h -> OutputSanitizer.width(plain(h)))
                         .max()
                         .orElse(0));
-        return List.of(style.paint(TextStyle.BOLD, "run") + "  " + plain(started.run()) + "   journal "
-                + plain(started.journal()));
+        return style.wrap(
+                0,
+                style.paint(TextStyle.BOLD, "run") + "  ",
+                plain(started.run()) + "   journal " + plain(started.journal()));
     }
 
     private List<String> order(Event.OrderDecided order) {
@@ -302,9 +305,33 @@ public final class EventText implements RunText {
         }
         SummaryTable table = background.table().get();
         List<String> lines = new ArrayList<>(List.of("", name));
-        table.lines().forEach(line -> lines.add(" " + style.text(line)));
+        fitted(table).lines().forEach(line -> lines.add(" " + style.text(line)));
         style.wrap(0, " ", style.line(table.legend())).forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
         return lines;
+    }
+
+    /** Shortens the first column as far as the terminal requires. */
+    private SummaryTable fitted(SummaryTable table) {
+        int width = 1
+                + table.lines().stream().mapToInt(OutputSanitizer::width).max().orElse(0);
+        if (style.fits(width)) {
+            return table;
+        }
+        int labels = table.rows().stream()
+                .mapToInt(row -> OutputSanitizer.width(row.getFirst()))
+                .max()
+                .orElse(0);
+        int available =
+                Math.max(MIN_LABEL_WIDTH, labels - (width - style.terminal().width()));
+        return new SummaryTable(
+                table.columns(),
+                table.rows().stream()
+                        .map(row -> Stream.concat(
+                                        Stream.of(style.truncate(plain(row.getFirst()), available)),
+                                        row.stream().skip(1))
+                                .toList())
+                        .toList(),
+                table.legend());
     }
 
     private String place(TaskPlace place) {

@@ -35,7 +35,7 @@ final class PrintedFailures {
                 .findFirst();
     }
 
-    /** Returns the run's final failure without the cause and evidence that a task's failure has shown. */
+    /** Returns the run's final failure without the cause, help and evidence that a task's failure has shown. */
     Failure withoutRepeats(Failure last) {
         // The final failure wraps the task's summary with the host and its state.
         List<Failure> sources = printed.stream()
@@ -46,9 +46,15 @@ final class PrintedFailures {
             return last;
         }
         boolean sameWhy = sources.stream().anyMatch(failure -> failure.why().equals(last.why()));
-        boolean sameHelp = sources.stream().anyMatch(failure -> failure.help().equals(last.help()));
+        // The run appends its own advice to the task's help.
+        int printedHelp = sources.stream()
+                .map(Failure::help)
+                .filter(last.help()::startsWith)
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
         return last.why(sameWhy ? "" : last.why())
-                .help(sameHelp ? "" : last.help())
+                .help(last.help().substring(printedHelp).replaceFirst("^[;\\s]+", ""))
                 .evidence(List.of());
     }
 }

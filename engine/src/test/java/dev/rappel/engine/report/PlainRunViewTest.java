@@ -6,13 +6,16 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.TerminalCapabilities;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -119,6 +122,21 @@ final class PlainRunViewTest {
 
         assertThat(out.toString()).containsOnlyOnce("no space left");
         assertThat(written()).containsSubsequence("✗ h3 task 0", "the same failure as on h1", "h1: it broke");
+    }
+
+    @Test
+    void a_table_fits_a_narrow_terminal() {
+        OutputSanitizer narrow = new OutputSanitizer(
+                new TerminalCapabilities(false, StandardCharsets.UTF_8, 40, true), Samples.secrets());
+        SummaryTable table = new SummaryTable(
+                List.of(new SummaryTable.Column("phase", false), new SummaryTable.Column("errors", true)),
+                List.of(List.of("Translate the configuration of units sharing the binary", "12")),
+                "");
+
+        assertThat(new EventText(narrow, false)
+                        .lines(new Event.BackgroundEnded(
+                                Instant.EPOCH, "reads", ModuleCall.nothing(), List.of(), Optional.of(table))))
+                .contains(" Translate the configuration of…      12");
     }
 
     @Test
