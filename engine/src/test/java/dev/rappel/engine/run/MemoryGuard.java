@@ -146,6 +146,7 @@ final class MemoryGuard implements ServiceGuard {
             }
             calls.add(host.name() + " " + handover().name().toLowerCase(Locale.ROOT));
             hosts.of(host.name()).remove(role());
+            host.reportOutcome(host.name() + " stepped down");
             String successor = Stream.of("h1", "h2", "h3")
                     .filter(other -> !other.equals(host.name()))
                     .min(Comparator.comparing(host::isPending))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -65,6 +66,23 @@ final class ServiceGuardTest {
                         Optional.of("h1"),
                         Optional.of(Handover.TRANSFER),
                         List.of()));
+    }
+
+    @Test
+    void an_outcome_is_journalled_with_its_own_act_only() throws Exception {
+        assertThat(trial.run(play("", RESTART)).failure()).isEmpty();
+
+        assertThat(JournalReader.read(trial.journal))
+                .filteredOn(event ->
+                        event instanceof Event.ActEnded ended && ended.outcome().isPresent())
+                .singleElement()
+                .isInstanceOfSatisfying(Event.ActEnded.class, ended -> {
+                    assertThat(ended.remedy()).isTrue();
+                    assertThat(ended.outcome()).contains("h1 stepped down");
+                });
+        assertThat(trial.all(Event.TaskEnded.class))
+                .extracting(Event.TaskEnded::note)
+                .containsOnly("");
     }
 
     @ParameterizedTest
