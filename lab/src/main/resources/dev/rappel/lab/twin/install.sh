@@ -6,14 +6,16 @@ set -eu
 service_user=$1 accounts=$2
 shift 2
 
+# An account keeps its ID unless the image already uses that for another; files are assigned by name.
+add_user() { useradd --system --gid "$group" --no-create-home --shell /usr/sbin/nologin "$@"; }
 echo "$accounts" | while read -r user uid group gid; do
-    [ "$group" = "$gid" ] || getent group "$group" >/dev/null || groupadd --non-unique --gid "$gid" "$group"
-    if [ "$user" != "$uid" ] && ! getent passwd "$user" >/dev/null; then
-        getent group "$group" >/dev/null || groupadd --gid "$gid" "group$gid"
-        useradd --system --non-unique --uid "$uid" --gid "$group" --no-create-home --shell /usr/sbin/nologin "$user"
+    if ! getent group "$group" >/dev/null; then
+        if [ "$group" = "$gid" ]; then name=group$gid; else name=$group; fi
+        groupadd --gid "$gid" "$name" || groupadd --system "$name"
     fi
+    [ "$user" = "$uid" ] || getent passwd "$user" >/dev/null || add_user --uid "$uid" "$user" || add_user "$user"
     # Supplementary groups are not captured, but may be how the service reads its keys.
-    if [ "$gid" != 0 ] && getent group "$group" >/dev/null && getent passwd "$service_user" >/dev/null; then
+    if [ "$gid" != 0 ] && getent passwd "$service_user" >/dev/null; then
         usermod --append --groups "$group" "$service_user"
     fi
 done

@@ -14,7 +14,7 @@ for file in /probe/*/*; do
     [ -e "$file" ] || continue
     id=${file#/probe/}
     if [ "$(head -c 2 "$file")" = '#!' ]; then
-        interpreter=$(sed -n '1{s/^#! *//; s,^[^ ]*/env  *\(-S  *\)\{0,1\},,; s/ .*//; p}' "$file")
+        interpreter=$(sed -n '1{s/^#! *//; s,^[^ ]*/env  *,,; s/^-S  *//; s/ .*//; p}' "$file")
         command -v "$interpreter" >/dev/null || echo "error:$id its interpreter $interpreter is not installed"
         continue
     fi

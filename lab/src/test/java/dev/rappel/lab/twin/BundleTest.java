@@ -1,0 +1,138 @@
+package dev.rappel.lab.twin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.process.LocalCommand;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BundleTest {
+    private static final byte[] BINARY = "the binary".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] SNAPSHOT = "snapshot".repeat(20_000).getBytes(StandardCharsets.UTF_8);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void a_bundle_is_private_and_reads_back_as_written() throws Exception {
+        Manifest written = write();
+        Bundle bundle = Bundle.open(file());
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        bundle.copy(written.snapshot(), snapshot);
+
+        assertThat(bundle.manifest()).isEqualTo(written);
+        assertThat(snapshot.toByteArray()).isEqualTo(SNAPSHOT);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo("rw-------");
+    }
+
+    @Test
+    void tar_lists_identical_content_once() throws Exception {
+        write();
+        assertThat(LocalCommand.of("tar", "-tf", file().toString()).expect().out().lines())
+                .hasSize(4)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void an_unfinished_bundle_leaves_no_file() throws Exception {
+        try (BundleWriter writer = BundleWriter.create(file())) {
+            writer.add(SNAPSHOT);
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void changed_content_fails_its_checksum() throws Exception {
+        Manifest manifest = write();
+        replace("snapshotsnapshot", "snapshotSNAPSHOT");
+        Bundle bundle = Bundle.open(file());
+        assertThatThrownBy(() -> bundle.copy(manifest.snapshot(), OutputStream.nullOutputStream()))
+                .isInstanceOfSatisfying(Failure.class, e -> assertThat(e.why()).contains("checksum mismatch"));
+    }
+
+    @Test
+    void a_changed_manifest_fails_its_checksum() throws Exception {
+        write();
+        replace("/var/lib/etcd", "/var/lib/etcx");
+        assertUnreadable("checksum mismatch");
+    }
+
+    @Test
+    void a_truncated_bundle_is_rejected() throws Exception {
+        write();
+        try (RandomAccessFile file = new RandomAccessFile(file().toFile(), "rw")) {
+            file.setLength(file.length() / 2);
+        }
+        assertUnreadable("truncated");
+    }
+
+    @Test
+    void another_format_version_is_rejected() throws Exception {
+        write();
+        try (RandomAccessFile file = new RandomAccessFile(file().toFile(), "rw")) {
+            file.seek(TarConstants.DEFAULT_RCDSIZE);
+            file.write('2');
+        }
+        assertUnreadable("reads version 1");
+    }
+
+    @Test
+    void another_file_is_not_a_bundle() throws Exception {
+        Files.write(file(), SNAPSHOT);
+        assertThatThrownBy(() -> Bundle.open(file())).hasMessageContaining("is not a bundle");
+    }
+
+    @Test
+    void a_manifest_cannot_name_a_path_that_is_not_absolute_and_normalized() throws Exception {
+        String json = new String(ManifestJson.write(write()), StandardCharsets.UTF_8);
+        for (String path : List.of("etc/x", "/", "/var/../x", "/var/..", "/var/./x", "/var//x", "/var/", "/a\\nb")) {
+            byte[] changed = json.replace("/var/lib/etcd", path).getBytes(StandardCharsets.UTF_8);
+            assertThatThrownBy(() -> ManifestJson.read(changed, Manifest.class)).hasMessageContaining("invalid path");
+        }
+    }
+
+    private Path file() {
+        return directory.resolve("bundle");
+    }
+
+    private Manifest write() throws Exception {
+        try (BundleWriter writer = BundleWriter.create(file())) {
+            List<CapturedMember> members = new ArrayList<>();
+            for (int i = 1; i <= 2; i++) {
+                CapturedMember member = TestManifests.member("m" + i, "198.51.100." + i);
+                members.add(TestManifests.with(
+                        member,
+                        member.service(),
+                        List.of(
+                                TestManifests.executable("/opt/etcd", writer.add(BINARY)),
+                                CapturedFile.symlink(TestManifests.BINARY, "/opt/etcd"))));
+            }
+            Manifest manifest = TestManifests.manifest(writer.add(SNAPSHOT), false, members);
+            writer.finish(manifest);
+            return manifest;
+        }
+    }
+
+    private void replace(String old, String replacement) throws IOException {
+        String bytes = Files.readString(file(), StandardCharsets.ISO_8859_1);
+        Files.writeString(file(), bytes.replace(old, replacement), StandardCharsets.ISO_8859_1);
+    }
+
+    private void assertUnreadable(String why) {
+        assertThatThrownBy(() -> Bundle.open(file()))
+                .isInstanceOfSatisfying(Failure.class, e -> assertThat(e.why()).contains(why));
+    }
+}
