@@ -68,7 +68,8 @@ record TwinMember(CapturedMember captured, LabHost host, TwinTopology.ClientEndp
     record Probe(LabMemberStatus status, boolean servesVersion, int restarts) {}
 
     Probe probe(Optional<EtcdLogin> login) throws Failure, InterruptedException {
-        List<String> lines = script("status", List.of(unit(), endpoint.url().toString()))
+        boolean fromMetrics = captured.learner() && login.isPresent();
+        List<String> lines = script("status", List.of(unit(), endpoint.url().toString(), Boolean.toString(fromMetrics)))
                 .run()
                 .out()
                 .lines()
@@ -84,7 +85,11 @@ record TwinMember(CapturedMember captured, LabHost host, TwinTopology.ClientEndp
         }
         Optional<LabMemberStatus.Answer> answer = lines.get(2).isBlank()
                 ? Optional.empty()
-                : MemberProbe.answer(lines.get(2), endpointStatus(login).out());
+                : MemberProbe.answer(
+                        lines.get(2),
+                        fromMetrics
+                                ? LearnerStatus.json(lines)
+                                : endpointStatus(login).out());
         return new Probe(
                 new LabMemberStatus(member, lines.get(0), answer),
                 !lines.get(2).isBlank(),

@@ -35,13 +35,17 @@ final class BundleTest {
 
         assertThat(bundle.manifest()).isEqualTo(written);
         assertThat(snapshot.toByteArray()).isEqualTo(SNAPSHOT);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
+                .isEqualTo("rw-------");
     }
 
     @Test
     void tar_lists_identical_content_once() throws Exception {
         write();
-        assertThat(LocalCommand.of("tar", "-tf", file().toString()).expect().out().lines())
+        assertThat(LocalCommand.of("tar", "-tf", file().toString())
+                        .expect()
+                        .out()
+                        .lines())
                 .hasSize(4)
                 .doesNotHaveDuplicates();
     }

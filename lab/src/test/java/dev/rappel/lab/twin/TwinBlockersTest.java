@@ -28,7 +28,8 @@ final class TwinBlockersTest {
     @Test
     void all_shortcomings_of_the_machine_are_named() {
         String binary = "error:" + MachineProbe.id(A, A.files().getFirst());
-        assertThat(TwinBlockers.of(MANIFEST, machine(Map.of("disk", "5", "memory", "5", binary, "GLIBC_2.99 not found"))))
+        assertThat(TwinBlockers.of(
+                        MANIFEST, machine(Map.of("disk", "5", "memory", "5", binary, "GLIBC_2.99 not found"))))
                 .satisfiesExactly(
                         line -> assertThat(line).contains("/usr/bin/etcd", "GLIBC_2.99"),
                         line -> assertThat(line).startsWith("too little disk"),
@@ -45,7 +46,10 @@ final class TwinBlockersTest {
     @Test
     void a_static_pod_is_refused() {
         CapturedMember pod = TestManifests.with(A, TestManifests.service(Optional.empty()), A.files());
-        assertThat(TwinBlockers.of(TestManifests.manifest(pod, B))).singleElement().asString().contains("static pod");
+        assertThat(TwinBlockers.of(TestManifests.manifest(pod, B)))
+                .singleElement()
+                .asString()
+                .contains("static pod");
     }
 
     @Test
@@ -70,12 +74,22 @@ final class TwinBlockersTest {
                         TestManifests.executable("/proc/x", TestManifests.ANY_BLOB)));
         assertThat(TwinBlockers.of(TestManifests.manifest(odd)))
                 .containsExactly(
-                        "a: the binary /usr/bin/etcd is not in the bundle", "a: /proc/x cannot be created on a lab host");
+                        "a: the binary /usr/bin/etcd is not in the bundle",
+                        "a: /proc/x cannot be created on a lab host");
     }
 
     private static MachineProbe machine(Map<String, String> changes) {
         Map<String, String> facts = new HashMap<>(Map.of(
-                "architecture", "x86_64", "disk", "100000000000", "memory", "8000000000", "vxlan", "yes", "nftables", "yes"));
+                "architecture",
+                "x86_64",
+                "disk",
+                "100000000000",
+                "memory",
+                "8000000000",
+                "vxlan",
+                "yes",
+                "nftables",
+                "yes"));
         facts.putAll(changes);
         return new MachineProbe(facts);
     }

@@ -70,7 +70,9 @@ final class TwinIT {
 
         LabHost host = twin.host("db2.example.test");
         reboot(host, twin);
-        assertThat(host.ssh("hostname; sudo stat -c '%a %U:%G' /etc/etcd/keys/both.pem /srv/log/wal").expect().out())
+        assertThat(host.ssh("hostname; sudo stat -c '%a %U:%G' /etc/etcd/keys/both.pem /srv/log/wal")
+                        .expect()
+                        .out())
                 .isEqualTo("db2.example.test\n640 root:etcd-keys\n700 etcd:etcd\n");
         TwinIsolation isolation = new TwinIsolation(bundle.manifest());
         List<TwinMember> members = TwinMember.of(bundle.manifest(), lab.hosts());
@@ -85,7 +87,8 @@ final class TwinIT {
             assertThat(report.text()).doesNotContain("UNAUTHENTICATED");
         }
 
-        assertThat(host.exec("nft insert rule inet rappel_twin output accept").ok()).isTrue();
+        assertThat(host.exec("nft insert rule inet rappel_twin output accept").ok())
+                .isTrue();
         assertThatThrownBy(() -> isolation.verify(lab.hosts(), members))
                 .isInstanceOfSatisfying(Failure.class, e -> assertThat(e.kind()).isEqualTo(Failure.Kind.REFUSED));
     }

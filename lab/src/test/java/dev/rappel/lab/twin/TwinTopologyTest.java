@@ -47,7 +47,8 @@ final class TwinTopologyTest {
     @Test
     void members_that_share_a_host_are_blockers() {
         for (String host : List.of("127.0.0.1", "localhost", "198.51.100.1", "unresolved")) {
-            Manifest manifest = TestManifests.manifest(TestManifests.member("a", host), TestManifests.member("b", host));
+            Manifest manifest =
+                    TestManifests.manifest(TestManifests.member("a", host), TestManifests.member("b", host));
             assertThat(new TwinTopology(manifest).blockers()).hasSize(2).allMatch(line -> line.contains("peer URL"));
         }
     }

@@ -84,7 +84,8 @@ final class UnusualCluster {
             """.formatted(listenUrl, clientUrl, name);
         List<String> certificateAddresses = new ArrayList<>(addresses);
         certificateAddresses.add("127.0.0.1");
-        var profile = new CertificateProfile("CN=member,O=Example", List.of(name), certificateAddresses, List.of(), true);
+        var profile =
+                new CertificateProfile("CN=member,O=Example", List.of(name), certificateAddresses, List.of(), true);
         return new CapturedMember(
                 "db" + number,
                 "a" + number,
@@ -108,7 +109,8 @@ final class UnusualCluster {
                         Optional.of(new FileAttributes("/srv/log/wal", 0700, TestManifests.ETCD)),
                         0),
                 List.of(
-                        TestManifests.executable("/opt/etcd/v1/etcd", writer.add(out -> Files.copy(release.etcd(), out))),
+                        TestManifests.executable(
+                                "/opt/etcd/v1/etcd", writer.add(out -> Files.copy(release.etcd(), out))),
                         CapturedFile.symlink(TestManifests.BINARY, "/opt/etcd/v1/etcd"),
                         CapturedFile.directory(new FileAttributes("/etc/etcd/keys", 0750, KEY_OWNER)),
                         CapturedFile.directory(new FileAttributes("/srv/log", 0700, TestManifests.ETCD)),
@@ -147,7 +149,14 @@ final class UnusualCluster {
             "$2" auth enable
             "$2" --user "root:$3" snapshot save snapshot.db
             """;
-        LocalCommand.of("sh", "-c", script, "sh", release.etcd().toString(), release.etcdctl().toString(), ROOT.password())
+        LocalCommand.of(
+                        "sh",
+                        "-c",
+                        script,
+                        "sh",
+                        release.etcd().toString(),
+                        release.etcdctl().toString(),
+                        ROOT.password())
                 .in(directory)
                 .expect();
         return directory.resolve("snapshot.db");
