@@ -23,7 +23,7 @@ for file in /probe/*/*; do
         etcdctl | etcdutl) argument=version ;;
         *) continue ;;
     esac
-    if output=$(ETCDCTL_API=3 timeout 60 "$file" $argument 2>&1); then
+    if output=$(ETCDCTL_API=3 timeout 60 "$file" "$argument" 2>&1); then
         echo "version:$id $(echo "$output" | sed -n 's/^etcd[a-z]* [Vv]ersion: *//p' | head -n 1)"
     else
         echo "error:$id $(echo "${output:-exit status $?}" | head -n 1 | sed "s,^.*${file}[^:]*: ,,")"
