@@ -26,7 +26,9 @@ public final class FailModule implements ReadOnlyModule<FailArguments, FailModul
     @Override
     public Change<FailureMessage> diff(FailureMessage state, ModuleCall<FailArguments> call) {
         return new Change.Blocked<>(
-                state.text(), "see the `fail` task in the playbook, which raised this error", Change.Lifted.BY_RESULTS);
+                state.text(),
+                call.args().help().orElse("see the `fail` task in the playbook, which raised this error"),
+                Change.Lifted.BY_RESULTS);
     }
 
     @Override
