@@ -69,6 +69,37 @@ final class Downgrade34IT {
     }
 
     @Test
+    @Tag("slow")
+    void large_v2_data_is_announced_and_survives() throws Exception {
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(3, Playbook34.OLD).flag("enable-v2", "true").flag("snapshot-count", "280"));
+        String url = roll.cluster().members().getFirst().clientUrl();
+        // The first raft snapshot has most of the 60 MB twice: as keys and in the store's event history.
+        assertThat(roll.host("etcd1").exec("""
+            { printf value=; head -c 200000 /dev/zero | tr '\\0' x; } > /tmp/value
+            curl -fsS --noproxy '*' -X PUT -d @/tmp/value "$1/v2/keys/large/[1-300]" > /dev/null
+            """, url).ok()).isTrue();
+
+        LocalCommand.Result run =
+                roll.rappel("run", Playbook34.SHIPPED, Playbook34.to(last, "-y", "-e", "etcd_start_deadline=4m"));
+
+        assertThat(run.status()).as(run.out() + run.err()).isZero();
+        assertThat(run.out().replaceAll("\\s+", " "))
+                .contains("MB in the newest raft snapshot", "does not contain v2 data each member needs two minutes")
+                .contains("waits up to 4m", "etcd_debugging_mvcc_db_compaction_last");
+        roll.assertAllOn(LAST);
+        for (var member : roll.cluster().members()) {
+            String count = "curl -fsS --noproxy '*' \"$1/v2/keys/large\" | tr , '\\n' | grep -c '\"key\":\"/large/'";
+            assertThat(roll.host("etcd1").exec(count, member.clientUrl()).out().strip())
+                    .isEqualTo("300");
+        }
+        LocalCommand.Result health = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-health.yml"));
+        assertThat(health.out())
+                .contains("is healthy: 3 members")
+                .containsPattern("3.4.45 +leader .* 2.1 GB +0 +\\d+ ms");
+    }
+
+    @Test
     void three_members_are_downgraded_under_load_and_survive_restarts() throws Exception {
         TestRoll roll = site.cluster(spec(3));
         roll.lead("etcd2");

@@ -143,6 +143,7 @@ final class AvailabilityIT {
                 2.5,
                 false,
                 false,
+                Optional.empty(),
                 new MemberAccess(
                         unit,
                         Optional.empty(),

@@ -7,12 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the tab-separated tables in this package's resources. */
-final class ResourceTable {
+/** Reads tab-separated tables from resources. */
+public final class ResourceTable {
     private ResourceTable() {}
 
     static List<String[]> rows(String name, int columns) {
-        try (InputStream in = ResourceTable.class.getResourceAsStream(name)) {
+        return rows(ResourceTable.class, name, columns);
+    }
+
+    /** Reads a table in the package of the given class. */
+    public static List<String[]> rows(Class<?> owner, String name, int columns) {
+        try (InputStream in = owner.getResourceAsStream(name)) {
             return new String(
                             Optional.ofNullable(in)
                                     .orElseThrow(() -> new IllegalArgumentException(name))

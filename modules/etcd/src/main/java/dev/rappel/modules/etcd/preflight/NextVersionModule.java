@@ -228,10 +228,12 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
                         + (state.from().equals(to) ? ", if a member runs a different patch release" : "");
         Act step = Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
                 .withEffects(List.of(new Arrived(to, state.rollback() ? Set.of() : Set.of(archive.version()))));
+        List<Act> acts = new ArrayList<>(List.of(step));
+        if (state.planned()) { // a later step's preflight, which reports them, cannot be planned yet
+            RemovedMetrics.between(state.from(), to).notice().ifPresent(acts::add);
+        }
         return new Change.Some<>(
-                List.of(step),
-                state,
-                state.planned() ? Set.of("from", "to", "version", "archive", "needed") : Set.of());
+                acts, state, state.planned() ? Set.of("from", "to", "version", "archive", "needed") : Set.of());
     }
 
     @Override

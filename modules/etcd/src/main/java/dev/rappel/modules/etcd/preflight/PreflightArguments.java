@@ -9,6 +9,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Arguments of {@code etcd.preflight}. */
@@ -63,6 +64,12 @@ public record PreflightArguments(
         @DefaultValue("false")
         @ExampleValue("true")
         boolean back,
+
+        @Doc(
+                "The `deadline` of the roll's `etcd.start` task, which the plan states if members have v2 data to catch up on.")
+        @DefaultFromVariable("etcd_start_deadline")
+        @ExampleValue("15m")
+        Optional<Duration> startDeadline,
 
         @FlattenedRecord MemberAccess access) {
     public PreflightArguments {

@@ -9,19 +9,30 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Checks that nothing blocks a change of version, and reports all problems at once. */
@@ -30,18 +41,22 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
     public static final class State {
         private final PreflightContext situation;
 
-        State(PreflightContext situation) {
+        /** The size of the largest member's v2 data; empty if there is none or it does not matter to the step. */
+        private final OptionalLong v2Bytes;
+
+        State(PreflightContext situation, OptionalLong v2Bytes) {
+            this.v2Bytes = v2Bytes;
             this.situation = situation;
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof State state && state.situation.equals(situation);
+            return other instanceof State state && state.situation.equals(situation) && state.v2Bytes.equals(v2Bytes);
         }
 
         @Override
         public int hashCode() {
-            return situation.hashCode();
+            return Objects.hash(situation, v2Bytes);
         }
     }
 
@@ -53,7 +68,8 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                     the member list and the inventory, free space, the release's architecture, clocks, \
                     units, and options that the target version lacks. All problems are reported at once, \
                     before anything is changed. An interrupted change may resume, and a completed one \
-                    passes.\
+                    passes. The plan also names the metrics that the target version does not export, and \
+                    what v2 data means for a change between 3.4 and 3.5.\
                     """, """
                     - name: Run the preflight checks
                       etcd.preflight:
@@ -76,7 +92,11 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                     new DeclaredOutput(
                             "authentication",
                             ValueType.Simple.BOOL,
-                            "False if authentication is known to be disabled."));
+                            "False if authentication is known to be disabled."),
+                    new DeclaredOutput(
+                            "removed_metrics",
+                            new ValueType.Items(ValueType.Simple.TEXT),
+                            "The Prometheus metrics that the target version does not export."));
 
     private final MemberDiscovery discovery;
     private final LocalReleaseCache releases;
@@ -101,14 +121,46 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                         call.contents().get("archive"))
                 .filter(FileContent.Local.class::isInstance)
                 .map(FileContent.Local.class::cast);
-        return new ObservationMethod.Direct<>(host -> new State(PreflightContext.at(
-                host,
-                MemberAccessByHost.of(call, PreflightArguments::access),
-                archive,
-                call.args().image(),
-                MinorVersion.of(call.args().to()),
-                discovery,
-                releases)));
+        return new ObservationMethod.Direct<>(host -> {
+            PreflightContext context = PreflightContext.at(
+                    host,
+                    MemberAccessByHost.of(call, PreflightArguments::access),
+                    archive,
+                    call.args().image(),
+                    MinorVersion.of(call.args().to()),
+                    discovery,
+                    releases);
+            return new State(context, v2Bytes(host, context, VersionStep.of(context, call.args())));
+        });
+    }
+
+    private static OptionalLong v2Bytes(HostAccess host, PreflightContext context, VersionStep step)
+            throws Failure, InterruptedException {
+        if (!step.involves34()) {
+            return OptionalLong.empty();
+        }
+        Map<String, DiscoveredMember> members = new HashMap<>();
+        context.hosts().forEach(report -> report.member().ifPresent(member -> members.put(report.host(), member)));
+        return Parallel.all(host.partitionHosts(), each -> {
+                    DiscoveredMember member = members.get(each.name());
+                    return member == null ? OptionalLong.empty() : V2KeysCheck.size(each, member);
+                })
+                .stream()
+                .flatMapToLong(OptionalLong::stream)
+                .max();
+    }
+
+    private static Duration startDeadline(State state, PreflightArguments args) {
+        return state.situation.hosts().stream()
+                .flatMap(report -> report.member().stream())
+                .map(member -> MemberTimeouts.of(member, args.startDeadline()).start())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private static RemovedMetrics removedMetrics(State state, PreflightArguments args) {
+        VersionStep step = VersionStep.of(state.situation, args);
+        return RemovedMetrics.between(step.from(), step.to());
     }
 
     @Override
@@ -130,6 +182,8 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                                     + String.join(", ", oneWay)
                                     + ", which run a release older than 3.4.32; a member that fails remains on the new version"));
         }
+        state.v2Bytes.ifPresent(bytes -> warnings.add(V2DataNotice.of(bytes, startDeadline(state, call.args()))));
+        removedMetrics(state, call.args()).notice().ifPresent(warnings::add);
         // Warnings appear once, in the plan, and block nothing.
         return warnings.isEmpty() || call.done().isPresent()
                 ? new Change.None<>()
@@ -153,6 +207,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                 .put("left", PreflightChecks.left(state.situation, call.args()))
                 .put("version", state.situation.target(call.args().to()).written())
                 .put("authentication", state.situation.authStatus() != AuthStatus.OFF)
+                .put("removed_metrics", removedMetrics(state, call.args()).names())
                 .fields();
     }
 

@@ -62,6 +62,12 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
         return new VersionStep(from, to, near, found);
     }
 
+    /** Whether the step leads from 3.5 to 3.4 or back. */
+    boolean involves34() {
+        MinorVersion oldest = new MinorVersion(3, 4);
+        return from.isNextTo(to) && (from.equals(oldest) || to.equals(oldest));
+    }
+
     private static MinorVersion farthest(TreeSet<MinorVersion> others, MinorVersion to) {
         return others.first().compareTo(to) < 0 ? others.first() : others.last();
     }

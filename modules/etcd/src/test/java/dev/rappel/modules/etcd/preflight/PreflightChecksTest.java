@@ -366,6 +366,7 @@ final class PreflightChecksTest {
                 2.5,
                 anyPatch,
                 back,
+                Optional.empty(),
                 MemberAccess.DEFAULTS);
     }
 

@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Finds data written through the v2 API, for example by flannel. 3.5 keeps v2 keys even with that
@@ -38,7 +39,31 @@ public final class V2KeysCheck {
                     + " user remove, role remove), which requires enable-v2 on the members; then"
                     + " restart all members without enable-v2 and with snapshot-count=10, write 20 keys, and run this playbook again");
 
+    /** The pattern for writes of v2 keys in the WAL. */
+    private static final String WRITE_IN_LOG = "(PUT|POST)\\032./1/";
+
+    private static final String SIZE = "wc -c < \"$1\"";
+
     private V2KeysCheck() {}
+
+    /**
+     * Returns the size of the v2 data in a running member's newest raft snapshot, which holds little else. It is 0 if
+     * the keys are only in the WAL, and empty if there are none.
+     */
+    public static OptionalLong size(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
+        Optional<MinorVersion> running = member.process()
+                .flatMap(RunningMember::version)
+                .map(MinorVersion::of)
+                .filter(minor -> minor.compareTo(LAST_V2_MINOR) <= 0);
+        if (running.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        if (isInSnapshot(host, member, running.get())) {
+            String bytes = readSnapshot(host, member, running.get(), SIZE);
+            return OptionalLong.of(bytes.matches("\\d+") ? Long.parseLong(bytes) : 0);
+        }
+        return isInLog(host, member, running.get(), WRITE_IN_LOG) ? OptionalLong.of(0) : OptionalLong.empty();
+    }
 
     /**
      * Returns a problem if v2 data would keep the member from starting with the next version.
@@ -53,7 +78,7 @@ public final class V2KeysCheck {
                         .map(MinorVersion::of)
                         .filter(LAST_V2_MINOR::equals)
                         .isPresent();
-        return affected && (isInSnapshot(host, member, LAST_V2_MINOR) || isInLog(host, member))
+        return affected && (isInSnapshot(host, member, LAST_V2_MINOR) || isInLog(host, member, LAST_V2_MINOR, IN_LOG))
                 ? Optional.of(PROBLEM)
                 : Optional.empty();
     }
@@ -73,9 +98,10 @@ public final class V2KeysCheck {
      * Whether the WAL contains v2 requests. An unreadable WAL or a timeout does not block the upgrade, because few
      * clusters have v2 keys and a member that fails to start is rolled back.
      */
-    private static boolean isInLog(HostAccess host, DiscoveredMember member) throws InterruptedException {
+    private static boolean isInLog(HostAccess host, DiscoveredMember member, MinorVersion running, String request)
+            throws InterruptedException {
         try {
-            return UnreadableWalEntries.isInLog(host, member, LAST_V2_MINOR, IN_LOG);
+            return UnreadableWalEntries.isInLog(host, member, running, request);
         } catch (Failure e) {
             return false;
         }
@@ -83,13 +109,19 @@ public final class V2KeysCheck {
 
     private static boolean isInSnapshot(HostAccess host, DiscoveredMember member, MinorVersion running)
             throws Failure, InterruptedException {
+        return !readSnapshot(host, member, running, IN_SNAPSHOT).isEmpty();
+    }
+
+    /** Returns the output of a script that reads the newest raft snapshot; empty if there is no snapshot. */
+    private static String readSnapshot(HostAccess host, DiscoveredMember member, MinorVersion running, String script)
+            throws Failure, InterruptedException {
         Optional<DataDirectory> data = UnreadableWalEntries.data(member, member.config(running))
                 .filter(directory -> !directory.snapshot().isEmpty());
         if (data.isEmpty()) {
-            return false;
+            return "";
         }
         String newest = data.get().path() + "/member/snap/" + data.get().snapshot();
-        Script search = Script.of(IN_SNAPSHOT, TIMEOUT, new Value.Text(newest)).withImpact(Script.Impact.NONE);
-        return !host.run(search).out().isBlank();
+        Script search = Script.of(script, TIMEOUT, new Value.Text(newest)).withImpact(Script.Impact.NONE);
+        return host.run(search).out().strip();
     }
 }
