@@ -103,3 +103,9 @@
         msg: "{{renewal.next}}"
       run_once: true
       when: renewal.next != ''
+
+    - name: No renewal needed
+      debug:
+        msg: the members already have the certificates in {{etcd_certificates}}
+      run_once: true
+      when: renewal.step == 'none' && renewal.next == ''

@@ -56,7 +56,14 @@
 - name: After
   hosts: etcd
   become: true
+  vars:
+    etcd_restart_all: false
   tasks:
+    - name: No restart needed
+      debug:
+        msg: running with the binary and configuration on disk; to restart anyway, add -e etcd_restart_all=true
+      when: "!etcd_restart_all && member.fresh"
+
     - name: Check the cluster health
       etcd.health:
         timeout: 60s

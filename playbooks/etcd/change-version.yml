@@ -17,7 +17,7 @@
     no member was restarted; to continue: run this playbook again; if a downgrade is already enabled, to
     roll back: {{etcd_way_back}}, with the same inventory
   tasks:
-    - name: Check that the target is a {{etcd_to}} release
+    - name: Check the target version
       assert:
         that: version(etcd_step_version).minor == version(etcd_to).minor
         fail_msg: this playbook installs {{etcd_to}}; omit etcd_target, or set it to a {{etcd_to}} patch release
@@ -28,7 +28,7 @@
         from: "{{etcd_from}}"
         to: "{{etcd_to}}"
 
-    - name: Run the preflight checks for {{etcd_to}}
+    - name: Run the preflight checks
       etcd.preflight:
         from: "{{etcd_from}}"
         to: "{{etcd_step_version}}"
@@ -38,6 +38,12 @@
         any_patch: "{{etcd_any_patch}}"
       run_once: true
       register: step
+
+    - name: No version change needed
+      debug:
+        msg: all members already run {{step.version}}
+      run_once: true
+      when: step.left == 0
 
     - name: Check the cluster health
       etcd.health:
@@ -51,7 +57,7 @@
         authentication: true
       when: step.authentication
 
-    - name: Stage the {{etcd_to}} binaries
+    - name: Stage the binaries
       etcd.binary:
         version: "{{etcd_step_version}}"
         archive: "{{etcd_archive}}"
@@ -99,13 +105,13 @@
     the cluster can run with mixed versions in the meantime; to check it: etcd-health.yml, with the same inventory
     to continue: run this playbook again; to roll back: {{etcd_way_back}}, with the same inventory
   tasks:
-    - name: Translate the configuration to {{etcd_to}}
+    - name: Translate the configuration
       etcd.config:
         from: "{{etcd_from}}"
         to: "{{etcd_step_version}}"
 
     # With etcd_allow_shared, other units must be able to start with the new binary at their next restart.
-    - name: Translate the configuration of units sharing the binary to {{etcd_to}}
+    - name: Translate the configuration of units sharing the binary
       etcd.config:
         unit: "{{item}}"
         from: "{{etcd_from}}"

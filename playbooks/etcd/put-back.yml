@@ -16,7 +16,7 @@
       run_once: true
       register: health
 
-    - name: Run the preflight checks for {{etcd_to}}
+    - name: Run the preflight checks
       etcd.preflight:
         from: "{{etcd_from}}"
         to: "{{etcd_to}}"
@@ -24,7 +24,7 @@
         any_patch: "{{etcd_any_patch}}"
       run_once: true
 
-    - name: Stage the {{etcd_to}} binaries
+    - name: Stage the binaries
       etcd.binary:
         version: "{{etcd_to}}"
         back: true
@@ -38,7 +38,7 @@
       run_once: true
       when: version(etcd_to).minor >= 6
 
-    - name: Snapshot past log entries that {{etcd_to}} cannot read
+    - name: Snapshot past log entries that 3.7 cannot read
       etcd.raft_snapshot:
         version: "{{etcd_to}}"
         archive: "{{etcd_old_archive}}"
@@ -64,14 +64,14 @@
         read_only: true
       register: before
 
-    - name: Restore the {{etcd_to}} configuration
+    - name: Restore the previous configuration
       etcd.config:
         from: "{{etcd_from}}"
         to: "{{etcd_to}}"
         translate: "{{etcd.answers}}" # if the member is down, the version its options were written for is unknown
       when: "!etcd.answers || etcd.version.minor == version(etcd_from).minor || before.fresh == false"
 
-    - name: Restore the {{etcd_to}} configuration of units sharing the binary
+    - name: Restore the previous configuration of units sharing the binary
       etcd.config:
         unit: "{{item}}"
         from: "{{etcd_from}}"

@@ -23,7 +23,7 @@ public final class Playbook34 {
     public static final EtcdVersion TOO_OLD = new EtcdVersion(3, 4, 23);
 
     private static final String TASK = """
-            - name: Translate the configuration to 3.4
+            - name: Translate the configuration
               etcd.config:
                 from: "3.5"
                 to: "{{etcd_step_version}}"

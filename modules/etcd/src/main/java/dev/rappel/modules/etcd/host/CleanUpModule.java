@@ -178,6 +178,13 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
     }
 
     @Override
+    public Optional<Message> message(State state, ModuleCall<CleanUpArguments> call) {
+        return state.leftovers.isEmpty() && call.done().isEmpty()
+                ? Optional.of(new Message(new Value.Text("no files are left from earlier changes"), 0))
+                : Optional.empty();
+    }
+
+    @Override
     public Value.MapValue result(State state, ModuleCall<CleanUpArguments> call) {
         return new ResultBuilder()
                 .put("size", state.leftovers.stream().mapToLong(Leftover::bytes).sum())

@@ -43,7 +43,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
      * @param due whether it needs defragmenting
      * @param free the free disk space in bytes; empty if unknown or not needed
      */
-    public record State(long size, long unused, boolean due, OptionalLong free) {}
+    public record State(long size, long unused, boolean learner, boolean due, OptionalLong free) {}
 
     public static final ModuleSpec<DefragArguments> SPEC = ModuleSpec.of("etcd.defrag", DefragArguments.class, """
         Defragments the member's database if enough of it is unused, \
@@ -101,7 +101,12 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                                 || DatabaseUsage.query(host, connections)
                                         .filter(DatabaseUsage::isFragmented)
                                         .isPresent());
-                return new State(status.dbSize(), unused, due, due ? free(host, connections) : OptionalLong.empty());
+                return new State(
+                        status.dbSize(),
+                        unused,
+                        status.learner(),
+                        due,
+                        due ? free(host, connections) : OptionalLong.empty());
             }
         });
     }
@@ -188,6 +193,20 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                 .put("size", state.size)
                 .put("unused", state.unused)
                 .fields();
+    }
+
+    /** Gives the reason if the database is left as it is. */
+    @Override
+    public Optional<Message> message(State state, ModuleCall<DefragArguments> call) {
+        if (state.due || call.done().isPresent()) {
+            return Optional.empty();
+        }
+        String reason = state.learner
+                ? "etcd cannot defragment a learner"
+                : "etcd_defrag_gain is " + QuantityText.size(call.args().gain().bytes());
+        String text = "skipped: %s of %s unused; %s"
+                .formatted(QuantityText.size(state.unused), QuantityText.size(state.size), reason);
+        return Optional.of(new Message(new Value.Text(text), 0));
     }
 
     @Override

@@ -64,7 +64,8 @@ final class DefragModuleTest {
     }
 
     private static Change<DefragModule.State> change(OptionalLong free) {
-        return new DefragModule().diff(new DefragModule.State(5 * GB, 2 * GB, true, free), call("http://127.0.0.1:1"));
+        return new DefragModule()
+                .diff(new DefragModule.State(5 * GB, 2 * GB, false, true, free), call("http://127.0.0.1:1"));
     }
 
     private static ModuleCall<DefragArguments> call(String endpoint) {

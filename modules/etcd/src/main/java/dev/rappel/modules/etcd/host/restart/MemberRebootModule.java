@@ -158,6 +158,14 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
         return start.process(state.member(), member(call));
     }
 
+    /** Gives the reason if the host is not rebooted. */
+    @Override
+    public Optional<Message> message(State state, ModuleCall<MemberRebootArguments> call) {
+        return call.args().reboot().onlyIfNeeded() && call.done().isEmpty()
+                ? Optional.of(new Message(new Value.Text("skipped: nothing on the host requires a reboot"), 0))
+                : Optional.empty();
+    }
+
     @Override
     public Value.MapValue result(State state, ModuleCall<MemberRebootArguments> call) {
         return reboot.result(state.host(), host(call));
