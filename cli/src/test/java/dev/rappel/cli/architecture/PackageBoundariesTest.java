@@ -44,7 +44,7 @@ final class PackageBoundariesTest {
                     + " DataMountCheck DiscoveredMember HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
                     + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartBlockers"
-                    + " RestartGuard RevocationListCheck RollbackCompatibilityCheck RollbackVersion StartupFilesCheck"
+                    + " RestartGuard RestartNeed RevocationListCheck RollbackCompatibilityCheck RollbackVersion StartupFilesCheck"
                     + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 
     @ArchTest

@@ -108,7 +108,7 @@ final class DowngradeFaults37IT {
         LocalCommand.Result run = roll.runSaved("plan.json");
 
         assertThat(run.status()).as(run.out() + run.err()).isEqualTo(4);
-        assertThat(run.out()).contains("etcd is not running on etcd3");
+        assertThat(run.out()).containsPattern("etcd is not running on etcd3|etcd3: etcd is not running");
         assertThat(roll.processes()).isEqualTo(before);
         assertThat(roll.host("etcd1").exec("test -e /var/lib/rappel/etcd").ok()).isFalse();
     }

@@ -82,9 +82,7 @@ final class Refused37IT {
         LabHost host = three.host("etcd3");
         host.exec("systemctl stop etcd");
         try {
-            assertThat(refused(three))
-                    .contains("etcd3: etcd is not running on etcd3")
-                    .contains("systemctl status etcd");
+            assertThat(refused(three)).contains("etcd3: etcd is not running").contains("systemctl status etcd");
         } finally {
             host.exec("systemctl start etcd");
         }
@@ -161,7 +159,7 @@ final class Refused37IT {
 
         assertThat(output)
                 .contains("problems were found, and nothing was changed:")
-                .contains("etcd3: etcd is not running on etcd3")
+                .contains("etcd3: etcd is not running")
                 .contains("alarm NOSPACE")
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
                 .contains("the target: 3.5.31 is too old a patch of 3.5")

@@ -39,6 +39,7 @@ public final class TestRoll {
             "etcd-change-version.yml",
             "etcd-clean-up.yml",
             "etcd-defrag.yml",
+            "etcd-health.yml",
             "etcd-reboot-hosts.yml",
             "etcd-renew-certificates.yml",
             "etcd-restore.yml",

@@ -30,6 +30,7 @@ import dev.rappel.modules.etcd.space.CompactionModule;
 import dev.rappel.modules.etcd.space.DefragModule;
 import dev.rappel.modules.etcd.space.QuotaModule;
 import dev.rappel.modules.etcd.space.SpaceAlarmModule;
+import dev.rappel.modules.etcd.status.StatusModule;
 import dev.rappel.modules.etcd.tuning.MeasureModule;
 import dev.rappel.modules.etcd.tuning.PeerTrafficPriorityModule;
 import dev.rappel.modules.etcd.tuning.PriorityModule;
@@ -55,6 +56,7 @@ public final class EtcdModules implements ModuleSource {
                 all,
                 new ModuleRegistration(HealthSpecs.MEMBER, MemberFactsModule::new),
                 new ModuleRegistration(HealthSpecs.HEALTH, HealthModule::new),
+                new ModuleRegistration(StatusModule.SPEC, () -> new StatusModule(host.start())),
                 new ModuleRegistration(HealthSpecs.VERIFY, VerifyModule::new),
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),
                 new ModuleRegistration(LeaderStepDownModule.SPEC, LeaderStepDownModule::new),

@@ -156,7 +156,7 @@ final class EtcdClusterIT {
                             denied -> assertThat(denied.why()).contains(third.name()));
             assertThat(ClusterProblem.seen(
                             ClusterHealthCheck.findings(ClusterQuery.at(follower, MemberAccess.DEFAULTS))))
-                    .contains(third.name() + ": etcd is not running on " + third.name());
+                    .contains(third.name() + ": etcd is not running");
         } finally {
             cluster.machine(third.name()).exec("systemctl start etcd");
         }

@@ -7,10 +7,12 @@ import dev.rappel.modules.tls.PemReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks the certificate and CA files of a running member for expiry. */
 public final class CertificateExpiryCheck {
@@ -19,7 +21,36 @@ public final class CertificateExpiryCheck {
     private static final List<String> CERTIFICATE_OPTIONS =
             List.of("client-cert-file", "peer-client-cert-file", "trusted-ca-file", "peer-trusted-ca-file");
 
+    /** Reaches beyond the year 9999, the latest expiry that X.509 can express. */
+    private static final Duration ANY_TIME = Duration.ofDays(366 * 10_000);
+
     private CertificateExpiryCheck() {}
+
+    /**
+     * The certificate files of a member.
+     *
+     * @param earliest the certificate of each file that expires first
+     * @param errors a message for each file that could not be read
+     */
+    public record Certificates(List<ExpiringCertificate> earliest, List<String> errors) {
+        public Certificates {
+            earliest = List.copyOf(earliest);
+            errors = List.copyOf(errors);
+        }
+
+        /** Returns the nearest expiry; empty without TLS. */
+        public Optional<Instant> nearestExpiry() {
+            return earliest.stream().map(ExpiringCertificate::end).min(Comparator.naturalOrder());
+        }
+
+        /** Returns a message for each certificate that expires before the limit. */
+        public List<String> expiringBefore(Instant limit) {
+            return earliest.stream()
+                    .filter(certificate -> certificate.end().isBefore(limit))
+                    .map(ExpiringCertificate::toString)
+                    .toList();
+        }
+    }
 
     /**
      * Returns a message for each certificate that has expired or expires soon, and for each that
@@ -29,25 +60,34 @@ public final class CertificateExpiryCheck {
      */
     public static List<String> expiring(HostAccess host, MemberAccess access, Duration within)
             throws Failure, InterruptedException {
-        List<String> found = new ArrayList<>();
+        Certificates certificates = read(host, access);
+        return Stream.concat(
+                        certificates.expiringBefore(Instant.now().plus(within)).stream(),
+                        certificates.errors().stream())
+                .toList();
+    }
+
+    /** Reads the files that the running member's options name. */
+    public static Certificates read(HostAccess host, MemberAccess access) throws Failure, InterruptedException {
+        List<ExpiringCertificate> earliest = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         try {
             for (String path : paths(RunningMemberOptions.of(host, access.unit()))) {
                 Optional<byte[]> text = host.read(path, MAX_FILE_SIZE);
                 if (text.isEmpty()) {
-                    found.add(path + " does not exist");
+                    errors.add(path + " does not exist");
                     continue;
                 }
-                ExpiringCertificate.of(new PemReader(path, text.get()), Instant.now(), within)
-                        .map(ExpiringCertificate::toString)
-                        .ifPresent(found::add);
+                ExpiringCertificate.of(new PemReader(path, text.get()), Instant.now(), ANY_TIME)
+                        .ifPresent(earliest::add);
             }
         } catch (Failure e) {
             if (e.kind() == Failure.Kind.UNREACHABLE) {
                 throw e;
             }
-            found.add("could not check all certificates: " + e.getMessage());
+            errors.add("could not check all certificates: " + e.getMessage());
         }
-        return found;
+        return new Certificates(earliest, errors);
     }
 
     private static Set<String> paths(RunningMemberOptions running) {

@@ -17,21 +17,31 @@ import java.util.stream.Collectors;
 public record ClusterProblem(String who, String seen, String help) {
     /** Joins the problems into one line, grouping the hosts that share an observation. */
     public static String seen(List<ClusterProblem> findings) {
+        return seen(findings, "; ");
+    }
+
+    /** Like {@link #seen(List)}, with another separator. */
+    public static String seen(List<ClusterProblem> findings, String separator) {
         SequencedMap<String, SequencedSet<String>> hostsByObservation = new LinkedHashMap<>();
         findings.forEach(f -> hostsByObservation
                 .computeIfAbsent(f.seen, _ -> new LinkedHashSet<>())
                 .add(f.who));
         return hostsByObservation.entrySet().stream()
                 .map(e -> String.join(", ", e.getValue()) + ": " + e.getKey())
-                .collect(Collectors.joining("; "));
+                .collect(Collectors.joining(separator));
     }
 
     /** Joins the distinct remedies of the problems. */
     public static String help(List<ClusterProblem> findings) {
+        return help(findings, "; ");
+    }
+
+    /** Like {@link #help(List)}, with another separator. */
+    public static String help(List<ClusterProblem> findings, String separator) {
         return findings.stream()
                 .map(ClusterProblem::help)
                 .filter(h -> !h.isEmpty())
                 .distinct()
-                .collect(Collectors.joining("; "));
+                .collect(Collectors.joining(separator));
     }
 }

@@ -79,7 +79,9 @@ public final class ClusterQuery {
 
     private record RecentKey(List<MemberAccess> each) {}
 
-    private interface StateQuery {
+    /** A query of the cluster's state. */
+    @FunctionalInterface
+    public interface StateQuery {
         ClusterState query() throws Failure, InterruptedException;
     }
 
@@ -180,7 +182,9 @@ public final class ClusterQuery {
             }
             return new MemberReport.Answered(host, status, version, members, alarms, readFailure);
         } catch (Failure e) {
-            return new MemberReport.Unresponsive(host, MemberReason.of(e), e.getMessage(), e.help());
+            // Without the host's name, so that members that are down for one cause are reported together.
+            String why = e.is(MemberReason.NOT_RUNNING) ? "etcd is not running: " + e.why() : e.getMessage();
+            return new MemberReport.Unresponsive(host, MemberReason.of(e), why, e.help());
         }
     }
 }

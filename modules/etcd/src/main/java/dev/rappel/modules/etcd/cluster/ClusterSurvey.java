@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,46 @@ public final class ClusterSurvey {
     }
 
     /**
+     * Like {@link #beyondPlay}, but also while members of the play are down. A member is not queried remotely if it
+     * may be running on an unresponsive host, because that host would then appear not to belong to the cluster.
+     */
+    public static ClusterState ofAllMembers(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        ClusterState state = ClusterQuery.at(host, connections);
+        List<ListedMember> missing = missing(state);
+        boolean unambiguous = state.unresponsive().stream()
+                .allMatch(report -> report.reason() == MemberReason.NOT_RUNNING
+                        || missing.stream().anyMatch(member -> member.name().equals(report.host())));
+        if (!unambiguous || !state.isOneCluster()) {
+            return state;
+        }
+        List<ListedMember> outsidePlay = missing.stream()
+                .filter(member -> state.unresponsive().stream()
+                        .noneMatch(report -> report.host().equals(member.name())))
+                .toList();
+        return withRemoteMembers(state.voterHost(host), connections, state, outsidePlay);
+    }
+
+    /** Connects to a member that has answered {@link #ofAllMembers}, by the same route. */
+    public static EtcdClient connect(
+            HostAccess host, MemberAccessByHost connections, ClusterState state, MemberReport.Answered member)
+            throws Failure, InterruptedException {
+        for (HostAccess own : host.partitionHosts()) {
+            if (own.name().equals(member.host())) {
+                return MemberConnector.open(own, connections);
+            }
+        }
+        String url = state.listed().stream()
+                .filter(listed -> listed.id() == member.status().id())
+                .flatMap(listed -> listed.clientUrls().stream())
+                .filter(candidate -> !Endpoint.isLocalUrl(candidate))
+                .findFirst()
+                .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, member.host() + " advertises no client URL"));
+        HostAccess via = state.voterHost(host);
+        return MemberConnector.remote(via, connections.of(via), url);
+    }
+
+    /**
      * Returns the ID of the host's cluster. If the host's member is unresponsive, it is assumed to belong to the only
      * cluster that is missing a member with the same name.
      */
@@ -84,7 +125,12 @@ public final class ClusterSurvey {
 
     private static ClusterState withRemoteMembers(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
-        List<ListedMember> missing = missing(state);
+        return withRemoteMembers(host, connections, state, missing(state));
+    }
+
+    private static ClusterState withRemoteMembers(
+            HostAccess host, MemberAccessByHost connections, ClusterState state, List<ListedMember> missing)
+            throws Failure, InterruptedException {
         if (missing.isEmpty()) {
             return state;
         }

@@ -71,8 +71,16 @@ public final class MemberConnector {
                 ? Optional.of(
                         ClientCertificates.of(via, access, running(via, access)).client())
                 : Optional.empty();
-        return EtcdClient.open(
-                via, new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()), access.credentials());
+        Endpoint endpoint = new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty());
+        Optional<EtcdCredentials> user = access.credentials();
+        try {
+            return EtcdClient.open(via, endpoint, user);
+        } catch (Failure refused) {
+            if (user.isEmpty() || !refused.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
+                throw refused;
+            }
+            return EtcdClient.open(via, endpoint, authenticateAtVoter(via, access, user.get(), refused));
+        }
     }
 
     private static EtcdClient connect(HostAccess host, MemberAccess access, Optional<EtcdCredentials> user)

@@ -9,13 +9,13 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.ElectionWait;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -42,15 +42,6 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
-     * How long to wait for a leader to be elected. After a network partition, a member detects dead connections
-     * within 5 seconds and allows 2 seconds for a new one (rafthttp/peer.go, ConnReadTimeout; ServerConfig,
-     * peerDialTimeout). The election takes another second or two.
-     */
-    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
-
-    private static final Duration ELECTION_POLL_INTERVAL = Duration.ofMillis(500);
-
-    /**
      * The observed state of the cluster.
      *
      * @param keys the number of keys; -1 if they could not be counted
@@ -70,7 +61,9 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     @Override
     public ObservationMethod<State> observe(ModuleCall<HealthArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            ClusterState cluster = settled(host, call);
+            ClusterState cluster = call.args().timeout().isZero()
+                    ? ElectionWait.settled(host, () -> query(host, call))
+                    : query(host, call);
             List<ClusterProblem> problems = problems(host, call, cluster);
             if (!problems.isEmpty()) {
                 return new State(cluster, problems, -1, false);
@@ -81,23 +74,6 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                     keys(host, call, cluster),
                     PendingDowngradeProbe.pending(host, connections(call), cluster) == DowngradeStatus.ON);
         });
-    }
-
-    /**
-     * Queries the cluster, waiting briefly for the members to agree on a leader, as needed after a
-     * restart or a network partition.
-     */
-    private static ClusterState settled(HostAccess host, ModuleCall<HealthArguments> call)
-            throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(ELECTION_TIMEOUT);
-        ClusterState cluster = query(host, call);
-        while (call.args().timeout().isZero() && ClusterHealthCheck.isElecting(cluster) && !countdown.isOver()) {
-            host.reportProgress(
-                    "waiting up to " + ELECTION_TIMEOUT.toSeconds() + "s for the members to agree on a leader");
-            host.pause(ELECTION_POLL_INTERVAL);
-            cluster = query(host, call);
-        }
-        return cluster;
     }
 
     private static ClusterState query(HostAccess host, ModuleCall<HealthArguments> call)

@@ -45,7 +45,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
      * Builds the usage from a member's status and metrics. The quota is read from the metrics because the status
      * includes it only since 3.6.
      */
-    static Optional<DatabaseUsage> of(String host, MemberStatus status, String metrics) {
+    public static Optional<DatabaseUsage> of(String host, MemberStatus status, String metrics) {
         long quota = gauge(metrics, "etcd_server_quota_backend_bytes");
         long compacted = Math.max(1, gauge(metrics, "etcd_debugging_mvcc_compact_revision"));
         return quota > 0
@@ -59,7 +59,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         return sample.find() ? (long) Double.parseDouble(sample.group(1)) : 0;
     }
 
-    boolean isNearQuota() {
+    public boolean isNearQuota() {
         return percent() >= WARNING_PERCENT;
     }
 
@@ -79,7 +79,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         return isNearQuota() && unused() >= status.dbSize() / 4;
     }
 
-    long percent() {
+    public long percent() {
         return status.dbSize() * 100 / quota;
     }
 
@@ -87,7 +87,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         return Math.max(0, status.dbSize() - status.dbInUse());
     }
 
-    String describe() {
+    public String describe() {
         return "the database file of %s%s is %s, %d%% of its quota of %s"
                 .formatted(
                         status.learner() ? "the learner " : "",
@@ -95,6 +95,20 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
                         QuantityText.size(status.dbSize()),
                         percent(),
                         QuantityText.size(quota));
+    }
+
+    /** Returns how to free space in a file that is close to its quota. */
+    public String remedy() {
+        if (status.learner()) {
+            return learnerRemedy();
+        } else if (isFragmented()) {
+            return QuantityText.size(unused()) + " of it is unused: run etcd-defrag.yml to reclaim the space";
+        } else if (uncompacted > 0) {
+            return "it contains the history of "
+                    + QuantityText.count(uncompacted, "revision")
+                    + ": compact it with etcd-defrag.yml -e etcd_compact=true, and limit it with auto-compaction-retention; if current keys use the space, raise quota-backend-bytes";
+        }
+        return "its history is already compacted: delete keys or raise quota-backend-bytes";
     }
 
     /** Returns the fix for a learner, which rejects the defragmentation request. */

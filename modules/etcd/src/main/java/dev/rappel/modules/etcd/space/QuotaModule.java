@@ -5,7 +5,6 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ReadOnlyModule;
@@ -78,22 +77,12 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
                         "learners",
                         state.nearQuota.stream()
                                 .filter(usage -> usage.status().learner())
-                                .map(usage -> usage.describe() + "; " + usage.learnerRemedy())
+                                .map(QuotaModule::warning)
                                 .collect(Collectors.joining("; ")))
                 .fields();
     }
 
     static String warning(DatabaseUsage usage) {
-        String remedy;
-        if (usage.isFragmented()) {
-            remedy = QuantityText.size(usage.unused()) + " of it is unused: run etcd-defrag.yml to reclaim the space";
-        } else if (usage.uncompacted() > 0) {
-            remedy = "it contains the history of "
-                    + QuantityText.count(usage.uncompacted(), "revision")
-                    + ": compact it with etcd-defrag.yml -e etcd_compact=true, and limit it with auto-compaction-retention; if current keys use the space, raise quota-backend-bytes";
-        } else {
-            remedy = "its history is already compacted: delete keys or raise quota-backend-bytes";
-        }
-        return usage.describe() + "; " + remedy;
+        return usage.describe() + "; " + usage.remedy();
     }
 }

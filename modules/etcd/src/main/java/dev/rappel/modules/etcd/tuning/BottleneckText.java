@@ -15,7 +15,7 @@ final class BottleneckText {
      * fsyncs and 25 ms for backend commits. The limits are rounded up because the histogram's bucket bounds are
      * powers of two.
      */
-    private static final double FAST_FSYNC = 16;
+    static final double FAST_FSYNC = 16;
 
     private static final double FAST_COMMIT = 32;
 

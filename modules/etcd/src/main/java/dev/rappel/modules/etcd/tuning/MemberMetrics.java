@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param samples the values by metric name and labels, as written in the response
  * @param seconds the time span that the samples cover
  */
-record MemberMetrics(Map<String, Double> samples, double seconds) {
+public record MemberMetrics(Map<String, Double> samples, double seconds) {
     private static final String ROUND_TRIP = "etcd_network_peer_round_trip_time_seconds";
     private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";
     private static final String COMMIT = "etcd_disk_backend_commit_duration_seconds";
@@ -30,11 +30,12 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
     /** The number of late heartbeats that a normal member start causes. */
     private static final double STARTUP_LATE_HEARTBEATS = 10;
 
+    private static final double MIN_FSYNC_SAMPLES = 1000;
     private static final double HOUR = 3600;
     private static final Pattern BOUND = Pattern.compile("le=\"([^\"]+)\"");
     private static final double QUANTILE = 0.99;
 
-    MemberMetrics {
+    public MemberMetrics {
         samples = Map.copyOf(samples);
     }
 
@@ -43,7 +44,7 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
      *
      * @param now the time of the response, in Unix seconds
      */
-    static MemberMetrics parse(String text, double now) {
+    public static MemberMetrics parse(String text, double now) {
         Map<String, Double> samples = new HashMap<>();
         text.lines().filter(line -> !line.startsWith("#") && line.contains(" ")).forEach(line -> {
             int at = line.lastIndexOf(' ');
@@ -105,8 +106,13 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
     }
 
     /** The 99th percentile of WAL fsync latency, in milliseconds. */
-    double fsync() {
+    public double fsync() {
         return percentile99(FSYNC);
+    }
+
+    /** Whether WAL fsyncs are too slow, judged by enough samples that one outlier is not the 99th percentile. */
+    public boolean hasSlowFsync() {
+        return samples.getOrDefault(FSYNC + "_count", 0.0) >= MIN_FSYNC_SAMPLES && fsync() > BottleneckText.FAST_FSYNC;
     }
 
     /** The 99th percentile of backend commit latency, in milliseconds. */

@@ -15,6 +15,7 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
@@ -52,6 +53,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Starts or restarts a member whose binary or configuration has changed, and waits until it is
@@ -104,11 +107,20 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
-        String unit = call.args().access().unit();
-        DiscoveredMember member = discovery.on(host, unit);
+        return inspect(host, connections(call), call.args().always());
+    }
+
+    /** Returns whether the member needs a restart, and what would block it. Changes nothing. */
+    public RestartNeed inspect(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
+        return inspect(host, connections, false);
+    }
+
+    private RestartNeed inspect(HostAccess host, MemberAccessByHost connections, boolean always)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, connections.of(host).unit());
         RestartNeed state = RestartNeed.of(member);
-        boolean upToDate = state.isFresh() && !call.args().always();
-        return upToDate || state.blocker().isPresent() ? state : state.with(blocker(host, member, connections(call)));
+        boolean upToDate = state.isFresh() && !always;
+        return upToDate || state.blocker().isPresent() ? state : state.with(blocker(host, member, connections));
     }
 
     /** Runs the checks that need to query the binary, the files or the other members. */
@@ -268,7 +280,8 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             return ModuleCall.nothing();
         }
         Predicate<MemberAlarm> known = toleratedAlarms(host, call);
-        host.reportProgress("waiting until " + act.subject() + " is serving");
+        host.reportProgress("waiting up to %s until %s has caught up and is serving"
+                .formatted(DurationText.print(PlannedMemberStart.of(act).time()), act.subject()));
         for (Step step : act.steps()) {
             run(host, act, step);
         }
@@ -376,7 +389,10 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 }
                 watch.check();
                 if (countdown.isOver()) {
-                    throw failure;
+                    throw failure.help(
+                            Stream.of(failure.help(), "if the member is still catching up, raise etcd_start_deadline")
+                                    .filter(help -> !help.isEmpty())
+                                    .collect(Collectors.joining("; ")));
                 }
             }
             host.pause(POLL_INTERVAL);

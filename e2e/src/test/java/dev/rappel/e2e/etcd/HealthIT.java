@@ -1,0 +1,131 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.KeyFormat;
+import dev.rappel.lab.cluster.TlsMode;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code etcd-health.yml} reports real clusters, and the playbooks that it names fix what it warns about. */
+@LabTest
+@Tag("maintenance")
+@Tag("slow")
+final class HealthIT {
+    private static final Path HEALTH = Command.PLAYBOOKS.resolve("etcd-health.yml");
+    private static final int REFUSED = 4;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static TestSite site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = TestSite.up("it-health", 4, HostOptions.standard());
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    private static String run(TestRoll roll, int status, Path playbook, String... arguments) throws Exception {
+        LocalCommand.Result run = roll.rappel("run", playbook, arguments);
+        assertThat(run.status()).as(run.out() + run.err()).isEqualTo(status);
+        return run.out() + run.err();
+    }
+
+    private static JsonNode result(TestRoll roll, int status, String... arguments) throws Exception {
+        String[] all = Stream.concat(Stream.of("--json"), Stream.of(arguments)).toArray(String[]::new);
+        String event = run(roll, status, HEALTH, all)
+                .lines()
+                .filter(line -> line.contains("\"healthy_members\""))
+                .findFirst()
+                .orElseThrow();
+        return JSON.readTree(event).path("result");
+    }
+
+    /** Runs the first playbook that the only warning names, with its options. */
+    private static void fix(TestRoll roll, String kind, Path directory) throws Exception {
+        JsonNode warnings = result(roll, 0).path("warnings");
+        assertThat(warnings.findValuesAsText("kind")).containsOnly(kind);
+        Matcher command = Pattern.compile("(etcd-[\\w.-]+\\.yml)((?: -e [\\w=.]+)*)")
+                .matcher(warnings.path(0).path("remedy").asText());
+        assertThat(command.find()).isTrue();
+        String[] arguments = Stream.of(("-y" + command.group(2)).split(" ", -1))
+                .map(argument -> argument.replace("DIR", directory.toString()))
+                .toArray(String[]::new);
+        run(roll, 0, Command.PLAYBOOKS.resolve(command.group(1)), arguments);
+        assertThat(result(roll, 0).path("warnings")).isEmpty();
+    }
+
+    @Test
+    void members_outside_the_play_are_reported_with_tls_and_authentication() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, new EtcdVersion(3, 5, 33))
+                .tls(TlsMode.mutual(KeyFormat.PKCS8))
+                .withLearner());
+        for (String command :
+                List.of("user add root --new-user-password=s3cret-pw", "user grant-role root root", "auth enable")) {
+            assertThat(roll.cluster().etcdctl(command.split(" ", -1)).ok()).isTrue();
+        }
+        String user = "etcd_auth_user=root";
+        String password = "etcd_auth_password=s3cret-pw";
+
+        JsonNode members =
+                result(roll, 0, "-l", "etcd2", "-e", user, "-e", password).path("members");
+        assertThat(members.findValuesAsText("role"))
+                .containsExactlyInAnyOrder("leader", "follower", "follower", "learner");
+        assertThat(members.findValues("fsync_p99_ms")).hasSize(4).allMatch(JsonNode::isNumber);
+        assertThat(members.findValues("certificate_expiry"))
+                .filteredOn(JsonNode::isTextual)
+                .hasSize(1);
+
+        roll.host("etcd1").exec("systemctl stop etcd");
+        assertThat(result(roll, REFUSED, "-e", user, "-e", password)
+                        .path("members")
+                        .findValuesAsText("state"))
+                .containsExactly("stopped", "healthy", "healthy", "healthy");
+
+        for (String host : roll.hosts()) {
+            roll.host(host).exec("systemctl stop etcd");
+        }
+        assertThat(run(roll, REFUSED, HEALTH)).containsOnlyOnce("MEMBER").containsOnlyOnce("has no process");
+    }
+
+    @Test
+    void the_named_playbooks_fix_the_warnings() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        roll.host("etcd2").exec("touch /etc/systemd/system/etcd.service && systemctl daemon-reload");
+        fix(roll, "restart_pending", roll.directory());
+
+        assertThat(roll.cluster().etcdctl("downgrade", "enable", "3.6.0").ok()).isTrue();
+        fix(roll, "downgrade", roll.directory());
+    }
+
+    @Test
+    void mixed_versions_are_fixed_by_the_named_playbook() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        Release newer = site.release(new EtcdVersion(3, 6, 17));
+        roll.host("etcd1").put(newer.etcd(), "/usr/local/bin/etcd", "0755", "root:root");
+        roll.host("etcd1").exec("systemctl restart etcd");
+        Path releases = Files.createDirectory(roll.directory().resolve("releases"));
+        Files.createSymbolicLink(releases.resolve(newer.archive().getFileName()), newer.archive());
+        fix(roll, "mixed_versions", releases);
+        roll.assertAllOn("3.6.17");
+    }
+}

@@ -1,0 +1,19 @@
+package dev.rappel.modules.etcd.status;
+
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import java.time.Duration;
+
+/** Arguments of {@code etcd.status}. */
+public record StatusArguments(
+        @Doc("Warn about certificates that expire within this time.")
+        @DefaultFromVariable("etcd_certificate_warning")
+        @DefaultValue("30d")
+        @ExampleValue("90d")
+        Duration certificateWarning,
+
+        @FlattenedRecord MemberAccess access) {}

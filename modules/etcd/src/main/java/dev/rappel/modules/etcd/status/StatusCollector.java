@@ -1,0 +1,135 @@
+package dev.rappel.modules.etcd.status;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
+import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.ElectionWait;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
+import dev.rappel.modules.etcd.rpc.DowngradeStatus;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Queries the members and their hosts. Whatever cannot be read is left out, so that the rest is still reported. */
+final class StatusCollector {
+    private final HostAccess host;
+    private final MemberAccessByHost connections;
+    private final MemberRestartModule restarts;
+
+    StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRestartModule restarts) {
+        this.host = host;
+        this.connections = connections;
+        this.restarts = restarts;
+    }
+
+    StatusReport collect() throws Failure, InterruptedException {
+        ClusterState cluster = ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembers(host, connections));
+        Map<String, MemberRow.Live> live = new HashMap<>();
+        Parallel.all(cluster.answered(), member -> Map.entry(member.host(), live(cluster, member)))
+                .forEach(entry -> live.put(entry.getKey(), entry.getValue()));
+        List<HostAccess> running = host.partitionHosts().stream()
+                .filter(each -> mayBeRunning(cluster, each))
+                .toList();
+        Map<String, MemberRow.HostFiles> files = new HashMap<>();
+        Parallel.all(running, each -> Map.entry(each.name(), files(each)))
+                .forEach(entry -> files.put(entry.getKey(), entry.getValue()));
+        return new StatusReport(
+                Instant.now(),
+                cluster,
+                MemberRows.of(cluster, live, files),
+                problems(cluster, host.unreachableHosts()),
+                keys(cluster),
+                PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
+    }
+
+    /** Returns the problems that {@code etcd.health} reports, and the hosts that could not be checked at all. */
+    static List<ClusterProblem> problems(ClusterState cluster, List<String> unreachableHosts) {
+        List<ClusterProblem> problems = new ArrayList<>(ClusterHealthCheck.findings(cluster));
+        for (String unreachable : unreachableHosts) {
+            problems.add(new ClusterProblem(
+                    unreachable,
+                    "the host is unreachable",
+                    "restore SSH access, or exclude the host with -l 'all:!" + unreachable + "'"));
+        }
+        if (!problems.isEmpty() && !cluster.answered().isEmpty()) {
+            ClusterHealthCheck.serving(cluster).ifPresent(problems::addFirst);
+        }
+        return problems;
+    }
+
+    /**
+     * Reads the member's status again, after the leader's. Writes that arrive between the two queries then do not
+     * count as lag.
+     */
+    private MemberRow.Live live(ClusterState cluster, MemberReport.Answered member) throws InterruptedException {
+        MemberStatus status = member.status();
+        String metrics = "";
+        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member)) {
+            MemberStatus later = rpc.status();
+            // An advertised URL may lead to a load balancer, and so to any member.
+            if (later.id() == status.id()) {
+                status = later;
+                metrics = rpc.metrics();
+            }
+        } catch (Failure unavailable) {
+            // The row shows what the member has answered so far.
+        }
+        return MemberRow.Live.of(
+                member.host(), status, metrics, cluster.leader().map(MemberReport.Answered::status));
+    }
+
+    /** A member that does not answer may still be running, for example with an expired certificate. */
+    private static boolean mayBeRunning(ClusterState cluster, HostAccess candidate) {
+        return cluster.unresponsive().stream()
+                .filter(report -> report.host().equals(candidate.name()))
+                .allMatch(report -> switch (report.reason()) {
+                    case NOT_RUNNING, UNIT_NOT_FOUND, PROCESS_NOT_FOUND, NO_PERMISSION, HOST_UNREACHABLE -> false;
+                    default -> true;
+                });
+    }
+
+    private MemberRow.HostFiles files(HostAccess on) throws InterruptedException {
+        var certificates = new CertificateExpiryCheck.Certificates(List.of(), List.of());
+        try {
+            certificates = CertificateExpiryCheck.read(on, connections.of(on));
+            return new MemberRow.HostFiles(
+                    certificates,
+                    StatusWarnings.ofRestart(on.name(), restarts.inspect(on, connections)).stream()
+                            .toList());
+        } catch (Failure failure) {
+            return new MemberRow.HostFiles(
+                    certificates,
+                    List.of(new StatusWarning(
+                            StatusWarning.Kind.UNCHECKED,
+                            List.of(on.name()),
+                            "its files could not be checked: " + failure.getMessage(),
+                            failure.help())));
+        }
+    }
+
+    private OptionalLong keys(ClusterState cluster) throws InterruptedException {
+        List<HostAccess> voters = cluster.voters(host.partitionHosts());
+        if (voters.isEmpty() || !cluster.isOneCluster()) {
+            return OptionalLong.empty();
+        }
+        try (EtcdClient rpc = MemberConnector.open(voters.getFirst(), connections)) {
+            return OptionalLong.of(rpc.countKeys());
+        } catch (Failure unavailable) {
+            return OptionalLong.empty();
+        }
+    }
+}

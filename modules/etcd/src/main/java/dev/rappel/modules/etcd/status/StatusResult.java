@@ -1,0 +1,154 @@
+package dev.rappel.modules.etcd.status;
+
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.space.DatabaseUsage;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/** Declares and builds the result of {@code etcd.status}. A figure that is unknown is null. */
+final class StatusResult {
+    private static final ValueType RECORDS = new ValueType.Items(new ValueType.Table(ValueType.Simple.ANY));
+    private static final Value UNKNOWN = new Value.Nothing();
+
+    private StatusResult() {}
+
+    static DeclaredOutput[] fields() {
+        return new DeclaredOutput[] {
+            new DeclaredOutput(
+                    "healthy", ValueType.Simple.BOOL, "Whether there are no problems. Warnings do not count."),
+            new DeclaredOutput("summary", ValueType.Simple.TEXT, "The state of the cluster in one line."),
+            new DeclaredOutput(
+                    "cluster_id", ValueType.Simple.TEXT, "The cluster id, in hexadecimal; empty if unknown."),
+            new DeclaredOutput("leader", ValueType.Simple.TEXT, "The name of the leader; empty if there is none."),
+            new DeclaredOutput(
+                    "versions",
+                    new ValueType.Items(ValueType.Simple.TEXT),
+                    "The versions that the members run, oldest first."),
+            new DeclaredOutput(
+                    "healthy_members", ValueType.Simple.WHOLE, "How many members have a leader and serve reads."),
+            new DeclaredOutput("keys", ValueType.Simple.ANY, "The number of keys; null if unknown."),
+            new DeclaredOutput(
+                    "quota_percent",
+                    ValueType.Simple.ANY,
+                    "The size of the fullest database file, in percent of its quota; null if unknown."),
+            new DeclaredOutput(
+                    "certificate_expiry",
+                    ValueType.Simple.ANY,
+                    "The nearest expiry of any member's certificate, in ISO 8601; null if there is none."),
+            new DeclaredOutput(
+                    "members",
+                    RECORDS,
+                    "For each member: `name`, `id`, `state` (healthy, unhealthy, stopped or unknown), `version`, `role`"
+                            + " (leader, follower or learner), `db_size`, `db_in_use` and `quota` in bytes, `revision`,"
+                            + " `raft_term`, `lag` in log entries, `fsync_p99_ms` and `certificate_expiry`. What is unknown is null."),
+            new DeclaredOutput(
+                    "problems",
+                    RECORDS,
+                    "Why the cluster is unhealthy: `subject`, `message` and `remedy` of each problem."),
+            new DeclaredOutput(
+                    "warnings",
+                    RECORDS,
+                    "For each warning: `kind` (downgrade, mixed_versions, quota, slow_disk, certificate, restart_pending,"
+                            + " restart_unsafe or unchecked), `members`, `message` and `remedy`."),
+            new DeclaredOutput(
+                    "error", ValueType.Simple.TEXT, "The problems as one message; empty if the cluster is healthy."),
+            new DeclaredOutput("help", ValueType.Simple.TEXT, "Their remedies as one message.")
+        };
+    }
+
+    static Value.MapValue of(StatusReport status, List<StatusWarning> warnings) {
+        return new ResultBuilder()
+                .put("healthy", status.isHealthy())
+                .put("summary", StatusText.summary(status))
+                .put("cluster_id", status.id().orElse(""))
+                .put("leader", status.leader().orElse(""))
+                .put(
+                        "versions",
+                        status.versions().stream().map(VersionNumber::written).toList())
+                .put("healthy_members", status.healthyMembers())
+                .put("keys", number(status.keys()))
+                .put(
+                        "quota_percent",
+                        number(status.usages().mapToLong(DatabaseUsage::percent).max()))
+                .put(
+                        "certificate_expiry",
+                        text(status.members().stream()
+                                .flatMap(member -> member.certificateExpiry().stream())
+                                .min(Comparator.naturalOrder())
+                                .map(Instant::toString)))
+                .put("members", list(status.members(), StatusResult::member))
+                .put("problems", list(status.problems(), StatusResult::problem))
+                .put("warnings", list(warnings, StatusResult::warning))
+                .put("error", ClusterProblem.seen(status.problems(), "\n"))
+                .put("help", ClusterProblem.help(status.problems(), "\n"))
+                .fields();
+    }
+
+    private static Value member(MemberRow member) {
+        Optional<MemberRow.Live> live = member.live();
+        Optional<MemberStatus> status = live.map(MemberRow.Live::status);
+        return new ResultBuilder()
+                .put("name", member.name())
+                .put("id", text(member.id().stream().mapToObj(MemberStatus::hex).findFirst()))
+                .put("state", member.state().id())
+                .put("version", text(status.map(MemberStatus::version)))
+                .put("role", text(live.map(MemberRow.Live::role)))
+                .put("db_size", number(status.map(MemberStatus::dbSize)))
+                .put("db_in_use", number(status.map(MemberStatus::dbInUse)))
+                .put("quota", number(live.flatMap(MemberRow.Live::usage).map(DatabaseUsage::quota)))
+                .put("revision", number(status.map(MemberStatus::revision)))
+                .put("raft_term", number(status.map(MemberStatus::raftTerm)))
+                .put("lag", live.map(known -> number(known.lag())).orElse(UNKNOWN))
+                .put(
+                        "fsync_p99_ms",
+                        number(live.stream()
+                                .flatMapToDouble(known -> known.fsyncMillis().stream())
+                                .mapToLong(Math::round)
+                                .findFirst()))
+                .put("certificate_expiry", text(member.certificateExpiry().map(Instant::toString)))
+                .fields();
+    }
+
+    private static Value problem(ClusterProblem problem) {
+        return new ResultBuilder()
+                .put("subject", problem.who())
+                .put("message", problem.seen())
+                .put("remedy", problem.help())
+                .fields();
+    }
+
+    private static Value warning(StatusWarning warning) {
+        return new ResultBuilder()
+                .put("kind", warning.kind().id())
+                .put("members", warning.members())
+                .put("message", warning.message())
+                .put("remedy", warning.remedy())
+                .fields();
+    }
+
+    private static <T> Value list(List<T> items, Function<T, Value> value) {
+        return new Value.ListValue(items.stream().map(value).toList());
+    }
+
+    private static Value text(Optional<String> text) {
+        return text.<Value>map(Value.Text::new).orElse(UNKNOWN);
+    }
+
+    private static Value number(Optional<Long> number) {
+        return number.<Value>map(Value.Int::new).orElse(UNKNOWN);
+    }
+
+    private static Value number(OptionalLong number) {
+        return number.isPresent() ? new Value.Int(number.getAsLong()) : UNKNOWN;
+    }
+}

@@ -1,0 +1,133 @@
+package dev.rappel.modules.etcd.status;
+
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.restart.RestartNeed;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.space.DatabaseUsage;
+import dev.rappel.modules.etcd.status.StatusWarning.Kind;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives the warnings of a cluster from its status. Performs no I/O. */
+final class StatusWarnings {
+    private static final String DOWNGRADE = "a downgrade is enabled";
+    private static final String CONTINUE = "to continue: run the playbook that started it; to cancel: ";
+
+    private StatusWarnings() {}
+
+    /** @param certificateWarning how long before its expiry a certificate is reported */
+    static List<StatusWarning> of(StatusReport status, Duration certificateWarning) {
+        List<StatusWarning> warnings = new ArrayList<>();
+        downgrade(status).or(() -> mixedVersions(status)).ifPresent(warnings::add);
+        quota(status).forEach(warnings::add);
+        for (MemberRow row : status.members()) {
+            List<String> member = List.of(row.name());
+            if (row.live().filter(MemberRow.Live::slowFsync).isPresent()) {
+                warnings.add(new StatusWarning(
+                        Kind.SLOW_DISK,
+                        member,
+                        "the disk is slow: 99% of WAL fsyncs should take less than 10 ms",
+                        "raise etcd's I/O priority with etcd-tune.yml -e tune=disk, or use a faster disk"));
+            }
+            row.files().ifPresent(files -> {
+                for (String expiring :
+                        files.certificates().expiringBefore(status.observed().plus(certificateWarning))) {
+                    warnings.add(new StatusWarning(
+                            Kind.CERTIFICATE,
+                            member,
+                            expiring,
+                            "etcd-renew-certificates.yml -e etcd_certificates=DIR"));
+                }
+                for (String error : files.certificates().errors()) {
+                    warnings.add(new StatusWarning(
+                            Kind.CERTIFICATE, member, error, "restore the file before the member is restarted"));
+                }
+                warnings.addAll(files.warnings());
+            });
+        }
+        return StatusWarning.merged(warnings);
+    }
+
+    private static Optional<StatusWarning> downgrade(StatusReport status) {
+        if (status.hiddenDowngrade()) {
+            return Optional.of(new StatusWarning(
+                    Kind.DOWNGRADE,
+                    List.of(),
+                    DOWNGRADE,
+                    "before any member is restarted, " + PendingDowngradeProbe.CANCEL_HELP));
+        }
+        return status.cluster().answered().stream()
+                .flatMap(member -> member.status().downgrade().stream())
+                .filter(MemberStatus.Downgrade::enabled)
+                .flatMap(downgrade -> MinorVersion.parse(downgrade.target()).stream())
+                .findFirst()
+                .map(target -> new StatusWarning(
+                        Kind.DOWNGRADE,
+                        List.of(),
+                        DOWNGRADE + ", to " + target,
+                        CONTINUE + target.next().rollbackPlaybook()));
+    }
+
+    private static Optional<StatusWarning> mixedVersions(StatusReport status) {
+        List<VersionNumber> versions = status.versions();
+        return versions.size() > 1 && status.cluster().isOneCluster()
+                ? Optional.of(new StatusWarning(
+                        Kind.MIXED_VERSIONS,
+                        List.of(),
+                        "the members run different versions",
+                        "run the playbook that started the change again, or etcd-change-version.yml -e etcd_target=%s -e etcd_archives=DIR"
+                                .formatted(versions.getLast().written())))
+                : Optional.empty();
+    }
+
+    /** Reports the fullest voter, whose remedy covers all voters, and every learner. */
+    private static Stream<StatusWarning> quota(StatusReport status) {
+        List<DatabaseUsage> nearQuota =
+                status.usages().filter(DatabaseUsage::isNearQuota).toList();
+        return Stream.concat(
+                        nearQuota.stream()
+                                .filter(usage -> !usage.status().learner())
+                                .max(Comparator.comparingLong(DatabaseUsage::percent))
+                                .stream(),
+                        nearQuota.stream().filter(usage -> usage.status().learner()))
+                .map(usage -> new StatusWarning(Kind.QUOTA, List.of(), usage.describe(), usage.remedy()));
+    }
+
+    /** Returns the warning about the next restart of a running member, if there is one. */
+    static Optional<StatusWarning> ofRestart(String host, RestartNeed need) {
+        DiscoveredMember member = need.member();
+        List<String> hosts = List.of(host);
+        Optional<HostProblem> blocker =
+                member.supervisor().refusal(member).or(() -> need.blocker().filter(_ -> !need.isFresh()));
+        if (blocker.isPresent()) {
+            return Optional.of(new StatusWarning(
+                    Kind.RESTART_UNSAFE,
+                    hosts,
+                    "do not restart it: " + blocker.get().what(),
+                    blocker.get().help()));
+        }
+        if (need.oldBinary() || need.oldConfig()) {
+            String files = member.newer().isEmpty() ? "" : ": " + String.join(", ", member.newer());
+            return Optional.of(new StatusWarning(
+                    Kind.RESTART_PENDING,
+                    hosts,
+                    "the binary or configuration has changed since the member started" + files,
+                    "etcd-rolling-restart.yml"));
+        }
+        return member.scripts().stream()
+                .findFirst()
+                .map(script -> new StatusWarning(
+                        Kind.UNCHECKED,
+                        hosts,
+                        "etcd is started by " + script + ", so changes to the script's inputs may not be detected",
+                        "after such a change: etcd-rolling-restart.yml -e etcd_restart_all=true"));
+    }
+}

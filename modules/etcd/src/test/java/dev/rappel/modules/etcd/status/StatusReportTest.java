@@ -1,0 +1,210 @@
+package dev.rappel.modules.etcd.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.status.StatusWarning.Kind;
+import dev.rappel.modules.tls.ExpiringCertificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class StatusReportTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final List<ListedMember> listed = new ArrayList<>(List.of(listed(1), listed(2), listed(3)));
+    private final List<MemberReport> reports = new ArrayList<>();
+    private final Map<String, MemberRow.HostFiles> files = new HashMap<>();
+    private Optional<MemberStatus.Downgrade> downgrade = Optional.empty();
+    private long dbSize = 120_000_000;
+    private int fastFsyncs = 2000;
+
+    private static ListedMember listed(int id) {
+        return new ListedMember(id, "etcd" + id, List.of(), List.of(), id == 4);
+    }
+
+    private void answers(String host, int id, String version, long applied) {
+        MemberStatus status = new MemberStatus(
+                id,
+                0xabc,
+                version,
+                1,
+                2,
+                applied,
+                applied,
+                7,
+                dbSize,
+                80_000_000,
+                id == 4,
+                List.of(),
+                Optional.empty(),
+                downgrade);
+        reports.add(new MemberReport.Answered(host, status, "3.6.0", listed, List.of(), Optional.empty()));
+    }
+
+    private void answer(int... ids) {
+        for (int id : ids) {
+            answers("etcd" + id, id, "3.6.14", 500);
+        }
+    }
+
+    private void stopped(String host) {
+        reports.add(new MemberReport.Unresponsive(host, MemberReason.NOT_RUNNING, "etcd is not running", "start it"));
+    }
+
+    private void certificate(String host, int days) {
+        var certificate = new ExpiringCertificate("/ca.crt", "CN=ca", NOW.plus(Duration.ofDays(days)), days < 0);
+        files.put(
+                host,
+                new MemberRow.HostFiles(
+                        new CertificateExpiryCheck.Certificates(List.of(certificate), List.of()), List.of()));
+    }
+
+    private String metrics() {
+        return """
+            etcd_server_quota_backend_bytes 2e+09
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="0.004"} %d
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="0.064"} 2000
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 2000
+            etcd_disk_wal_fsync_duration_seconds_count 2000
+            """.formatted(fastFsyncs);
+    }
+
+    private StatusReport status() {
+        ClusterState cluster = new ClusterState(reports, Map.of());
+        Map<String, MemberRow.Live> live = cluster.answered().stream()
+                .collect(Collectors.toMap(
+                        MemberReport::host,
+                        member -> MemberRow.Live.of(
+                                member.host(),
+                                member.status(),
+                                metrics(),
+                                cluster.leader().map(MemberReport.Answered::status))));
+        return new StatusReport(
+                NOW,
+                cluster,
+                MemberRows.of(cluster, live, files),
+                StatusCollector.problems(cluster, List.of()),
+                OptionalLong.of(12),
+                false);
+    }
+
+    private List<StatusWarning> warnings() {
+        return StatusWarnings.of(status(), Duration.ofDays(30));
+    }
+
+    private String text() {
+        return StatusText.of(status(), warnings());
+    }
+
+    @Test
+    void every_member_is_a_row_and_a_shared_warning_is_printed_once() {
+        listed.add(listed(4));
+        answer(1, 2);
+        stopped("etcd3");
+        answers("etcd4", 4, "3.6.14", 180);
+        certificate("etcd1", 12);
+        certificate("etcd2", 12);
+        certificate("etcd4", 31);
+        assertThat(text()).isEqualTo("""
+            cluster abc is UNHEALTHY: 4 members, leader etcd1, 12 keys
+
+            MEMBER  VERSION  ROLE      DB SIZE  IN USE  QUOTA  LAG  FSYNC  CERT
+            etcd1   3.6.14   leader     120 MB   80 MB   2 GB    0   4 ms   12d
+            etcd2   3.6.14   follower   120 MB   80 MB   2 GB    0   4 ms   12d
+            etcd3   -        STOPPED         -       -      -    -      -     -
+            etcd4   3.6.14   learner    120 MB   80 MB   2 GB  320   4 ms   31d
+
+            warning: etcd1, etcd2: /ca.crt expires at 2026-01-13T00:00:00Z (CN=ca)
+                fix: etcd-renew-certificates.yml -e etcd_certificates=DIR""");
+    }
+
+    @Test
+    void long_names_and_warnings_fit_the_width_and_options_stay_with_their_playbook() {
+        dbSize = 1_900_000_000;
+        fastFsyncs = 1000;
+        answers("ip-10-100-200-123.eu-central-1.compute.internal", 1, "3.7.1", 123_456_789);
+        answer(2, 3);
+        certificate("etcd2", -1);
+        assertThat(text().lines())
+                .allMatch(line -> line.length() <= StatusText.WIDTH)
+                .contains("ip-10-100-200-123.eu-central-1.compute.internal");
+        assertThat(text()).contains("EXPIRED", "etcd-change-version.yml -e etcd_target=3.7.1 -e etcd_archives=DIR");
+        assertThat(warnings())
+                .extracting(StatusWarning::kind)
+                .containsExactly(Kind.MIXED_VERSIONS, Kind.QUOTA, Kind.SLOW_DISK, Kind.CERTIFICATE);
+    }
+
+    @Test
+    void a_stopped_cluster_has_one_cause() {
+        List.of("etcd1", "etcd2", "etcd3").forEach(this::stopped);
+        assertThat(status().members()).extracting(MemberRow::state).hasSize(3).containsOnly(MemberRow.State.STOPPED);
+        assertThat(ClusterProblem.seen(status().problems()))
+                .containsOnlyOnce("not running")
+                .contains("etcd1, etcd2, etcd3: ");
+    }
+
+    @Test
+    void a_stopped_host_is_paired_with_the_only_missing_member_whatever_its_name() {
+        answer(1, 2);
+        stopped("host-c");
+        assertThat(status().members())
+                .hasSize(3)
+                .last()
+                .extracting(MemberRow::id)
+                .isEqualTo(OptionalLong.of(3));
+    }
+
+    @Test
+    void a_member_without_a_host_or_an_answer_is_a_row_and_a_problem() {
+        answer(1, 2);
+        assertThat(text()).containsPattern("etcd3 +- +NO ANSWER");
+        assertThat(status().isHealthy()).isFalse();
+    }
+
+    @Test
+    void an_unreachable_host_is_a_problem_even_if_its_member_answers() {
+        answer(1, 2, 3);
+        assertThat(status().isHealthy()).isTrue();
+        assertThat(StatusCollector.problems(status().cluster(), List.of("etcd3")))
+                .extracting(ClusterProblem::who)
+                .containsExactly("etcd3");
+    }
+
+    @Test
+    void a_downgrade_names_its_own_rollback_and_explains_mixed_versions() {
+        downgrade = Optional.of(new MemberStatus.Downgrade(true, "3.5"));
+        answer(1, 2);
+        answers("etcd3", 3, "3.5.33", 500);
+        assertThat(warnings())
+                .singleElement()
+                .extracting(StatusWarning::remedy)
+                .asString()
+                .endsWith("etcd-back-to-3.6.yml");
+    }
+
+    @Test
+    void the_result_has_the_declared_fields() {
+        answer(1, 2);
+        stopped("etcd3");
+        assertThat(StatusResult.of(status(), warnings()).fields().keySet())
+                .containsExactlyElementsOf(Stream.of(StatusResult.fields())
+                        .map(DeclaredOutput::name)
+                        .toList());
+    }
+}
